@@ -1,7 +1,6 @@
 package dev.heddle.runner;
 
 import dev.heddle.harness.inject.command.SentRequests;
-import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
@@ -153,8 +152,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
     }
 
     private static void remarkOnObsoleteCommand(Coordinator coordinator) {
-        Workload workload = coordinator.target().workload();
-        new SentRequests(coordinator.world(), workload.catalog()).obsoleteCommand(workload)
+        new SentRequests(coordinator.world(), coordinator.target().workload().catalog()).obsoleteCommand()
                 .ifPresent(kind -> coordinator.world().port().remark(new Remark(Remark.Topic.OBSOLETE_COMMAND, kind)));
     }
 

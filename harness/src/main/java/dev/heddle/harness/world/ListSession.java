@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Observation;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,9 @@ public interface ListSession {
 
     /** Returns the committed rows, the stored events, and the calls that partners have received. */
     List<Fact> keptFacts();
+
+    /** Returns the method of each call with which a request has got a value from a fake that never changes. */
+    List<String> stubCalls(ClientRequest request);
 
     /** Returns the state of the application's actors. */
     List<Fact> actorFacts();

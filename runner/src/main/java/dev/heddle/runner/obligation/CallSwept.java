@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The obligation that a call which a request causes has failed in at least one way.
+ * The obligation that a call which a request causes has failed in at least one way, and that a change has been lost
+ * both before and after its effect.
  *
  * @param cells the trials at the call, of the planner that requires it
  * @param estimate the end of a sentence about the time that all calls need, or an empty string
@@ -29,9 +30,12 @@ record CallSwept(String subject, List<Matrix.Cell> cells, String estimate) imple
     @Override
     public Assessment assess(Observed observed) {
         List<TrialStatus> trials = cells.stream().map(Matrix.Cell::status).toList();
+        boolean lacksLoss = cells.stream()
+                .anyMatch(cell -> cell.row().needsLoss(cell.fault()) && cell.status() == TrialStatus.NOT_TRIED);
         // A failed trial did not end the search, so its failure is accepted.
         if (trials.stream().anyMatch(TrialStatus::isDecided)) {
-            return Assessment.met(this);
+            return lacksLoss ? Assessment.missing(this, "the time ran out before '" + subject + "' was lost both before"
+                    + " and after its effect; increase the time limit" + estimate) : Assessment.met(this);
         }
         if (trials.contains(TrialStatus.NOT_TRIED)) {
             return Assessment.missing(this, "the time ran out before a fault was tried at '" + subject + "';"

@@ -1,13 +1,17 @@
 package dev.heddle.runner.run;
 
+import dev.heddle.harness.inject.command.ForeignCommands;
 import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.schedule.ScriptLine;
+import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.support.text.Escapes;
+import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Recordings;
@@ -66,7 +70,8 @@ record RegressionCase(ReplayJudge judge, ResolvedTarget target, RunContext conte
 
     /** @param how the words that say how the schedule was replayed, if not strictly */
     private CaseResult described(CaseResult ofReplay, Replay.Result replay, String how, RunObserver observer) {
-        Optional<String> doubt = ofReplay.status().failsBuild() ? Optional.empty() : lostProbe();
+        Optional<String> doubt =
+                ofReplay.status().failsBuild() ? Optional.empty() : lostProbe().or(this::foreignCommand);
         CaseResult judged = doubt.map(judge::stale).orElse(ofReplay);
         String origin = "  when " + file() + " is replayed" + how;
         CaseResult result = switch (judged.status()) {
@@ -89,6 +94,23 @@ record RegressionCase(ReplayJudge judge, ResolvedTarget target, RunContext conte
                 .filter(line -> line.word() == ScriptLine.Keyword.PROBE)
                 .filter(line -> list.find(Escapes.unescape(line.part("command"))).isEmpty()).findFirst()
                 .map(line -> "'" + line.line() + "' can no longer happen");
+    }
+
+    /**
+     * Describes a command that a person has written or changed, and that the system may therefore have ignored. A
+     * schedule that guards against no recorded violation may have commands of its own.
+     */
+    private Optional<String> foreignCommand() {
+        if (judge.saved().origin() == ScheduleOrigin.FOUND) {
+            return Optional.empty();
+        }
+        boolean recordsViolation = !schedule().header().violation().isEmpty();
+        ForeignCommands foreign =
+                HangGuard.open(() -> new ForeignCommands(schedule().events(), target.target().workload()));
+        return (recordsViolation ? foreign.all() : foreign.malformed()).stream().findFirst()
+                .map(event -> "the scenario sends no command like that in " + judge.saved().location(event) + " ('"
+                        + Excerpt.ofValue(judge.saved().text(event)) + "'), so the system may have ignored it; correct"
+                        + " the command, and give a comment a line of its own");
     }
 
     private CaseResult inconclusive(CaseResult judged, String origin) {

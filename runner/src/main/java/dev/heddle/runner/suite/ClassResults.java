@@ -3,6 +3,7 @@ package dev.heddle.runner.suite;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.runner.verdict.TestVerdict.Warning;
 import dev.heddle.system.suite.TestCheck;
+import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -69,6 +70,29 @@ final class ClassResults {
     /** Returns a test's tally, and adds an empty one if there is none. Each test with a tally gets a verdict. */
     TestTally tally(String test) {
         return tallies.computeIfAbsent(test, this::newTally);
+    }
+
+    /** Returns the pass that stands for a failure, if that needs a longer delay than a busy machine gives. */
+    Optional<SuiteExecution> passInPractice(String test, SuiteExecution execution, TestExecutor executor) {
+        if (!mayBeImprobable(test, execution)) {
+            return Optional.empty();
+        }
+        // The limit proves nothing if the failure does not repeat without it.
+        return executor.passesWithin(execution.maxDelayNanos(), execution.interleaving(), test)
+                .filter(any -> executor.replay(execution.interleaving(), test).failed(test));
+    }
+
+    private boolean mayBeImprobable(String test, SuiteExecution execution) {
+        // A fixture that passes has no verdict, which could carry the question.
+        if (!execution.failed(test) || test.equals(TestProgress.FIXTURE)) {
+            return false;
+        }
+        // A data race is a defect whatever its probability, and a livelock takes too long to replay.
+        if (execution.failure(test).isRace() || execution.uncontrolled(test) != null) {
+            return false;
+        }
+        TestTally tally = tally(test);
+        return execution.isConcurrent(test) && !tally.hasFailedAs(execution) && !tally.lists(execution);
     }
 
     /** Counts a failure that needs a longer delay than a busy machine gives. The test's own tally has a pass for it. */

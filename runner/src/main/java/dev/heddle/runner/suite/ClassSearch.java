@@ -87,7 +87,7 @@ final class ClassSearch {
 
     private synchronized void runFirst(TestExecutor executor, long startNanos) {
         assert countedSchedules == 0 : "schedule 0 has already run";
-        new RegressionReplays(options, executor, results::tally, results.warnings()).run(roster.selection());
+        new RegressionReplays(options, executor, results).run(roster.selection());
         if (options.plan().executions() > 0) {
             searchDefaultSchedule(executor);
         }

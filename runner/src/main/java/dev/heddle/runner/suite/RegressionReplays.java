@@ -12,23 +12,20 @@ import dev.heddle.system.suite.TestSelection;
 import dev.heddle.system.suite.ThreadProblem;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The replays of a class's saved schedules, which precede its search. */
 final class RegressionReplays {
     private final SuiteOptions options;
     private final TestExecutor executor;
-    private final Function<String, TestTally> tallies;
-    private final ThreadWarnings warnings;
+    private final ClassResults results;
 
-    RegressionReplays(
-            SuiteOptions options, TestExecutor executor, Function<String, TestTally> tallies, ThreadWarnings warnings) {
+    RegressionReplays(SuiteOptions options, TestExecutor executor, ClassResults results) {
         this.options = options;
         this.executor = executor;
-        this.tallies = tallies;
-        this.warnings = warnings;
+        this.results = results;
     }
 
     /** Replays the schedules of the selected tests. {@link Orphans} finds those whose test does not exist. */
@@ -49,7 +46,7 @@ final class RegressionReplays {
         for (String other : execution.tests()) {
             boolean hasFailed = execution.failed(other) && execution.uncontrolled(other) == null;
             if (!other.equals(test) && selection.includes(other) && (hasFailed || troubled.contains(other))) {
-                tally(other).addKept(other, execution);
+                addOther(other, execution);
             }
         }
         if (execution.tests().contains(test) || execution.passed(test)) {
@@ -70,6 +67,15 @@ final class RegressionReplays {
         }
     }
 
+    /** Records the result of a test that the schedule was not saved for. It is judged as a search would judge it. */
+    private void addOther(String test, SuiteExecution execution) {
+        Optional<SuiteExecution> inPractice = results.passInPractice(test, execution, executor);
+        tally(test).addKept(test, inPractice.orElse(execution));
+        if (inPractice.isPresent()) {
+            results.addImprobable(test, execution, 0);
+        }
+    }
+
     /** Records all thread problems of a replay, whichever its schedule names. Returns their tests. */
     private Set<String> addProblems(TestCheck recorded, SuiteExecution execution) {
         Set<String> tests = new HashSet<>();
@@ -78,7 +84,7 @@ final class RegressionReplays {
             boolean mayBeIdle = problem.symptom().type() == ThreadProblem.Type.BLOCKED;
             // Only a replay that is about waiting gives the threads enough time to end.
             if (isRecorded || !mayBeIdle || (recorded.isAboutWaiting() && endsInAnotherSchedule(problem, execution))) {
-                warnings.addKept(isRecorded ? recorded : problem.check(), execution);
+                results.warnings().addKept(isRecorded ? recorded : problem.check(), execution);
                 tests.add(problem.test());
             }
         }
@@ -130,7 +136,7 @@ final class RegressionReplays {
             }
             for (ThreadProblem problem : execution.progress().threadProblems()) {
                 if (problem.test().equals(test) && problem.symptom().isFailure()) {
-                    warnings.addKept(problem.check(), execution);
+                    results.warnings().addKept(problem.check(), execution);
                     return true;
                 }
             }
@@ -139,6 +145,6 @@ final class RegressionReplays {
     }
 
     private TestTally tally(String test) {
-        return tallies.apply(test);
+        return results.tally(test);
     }
 }

@@ -140,28 +140,13 @@ final class ScheduleCounter {
 
     /** Counts a failure as a pass with a question, if it needs a longer delay than a busy machine gives. */
     private void countResult(Counting counting, String test, SuiteExecution execution) {
-        Optional<SuiteExecution> inPractice = mayBeImprobable(test, execution)
-                ? counting.executor.passesWithin(execution.maxDelayNanos(), execution.interleaving(), test)
-                : Optional.empty();
-        // The limit proves nothing if the failure does not repeat without it.
-        inPractice = inPractice.filter(any -> counting.executor.replay(execution.interleaving(), test).failed(test));
+        Optional<SuiteExecution> inPractice = executions.isStopped()
+                ? Optional.empty()
+                : results.passInPractice(test, execution, counting.executor);
         results.tally(test).add(test, inPractice.orElse(execution), counting.number);
         if (inPractice.isPresent()) {
             results.addImprobable(test, execution, counting.number);
         }
-    }
-
-    private boolean mayBeImprobable(String test, SuiteExecution execution) {
-        // A fixture that passes has no verdict, which could carry the question.
-        if (!execution.failed(test) || test.equals(TestProgress.FIXTURE) || executions.isStopped()) {
-            return false;
-        }
-        // A data race is a defect whatever its probability, and a livelock takes too long to replay.
-        if (execution.failure(test).isRace() || execution.uncontrolled(test) != null) {
-            return false;
-        }
-        TestTally tally = results.tally(test);
-        return execution.isConcurrent(test) && !tally.hasFailedAs(execution) && !tally.lists(execution);
     }
 
     private void countThreads(Counting counting, SuiteExecution execution) {

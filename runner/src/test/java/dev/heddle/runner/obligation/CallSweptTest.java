@@ -6,6 +6,7 @@ import dev.heddle.harness.search.ledger.Claim;
 import dev.heddle.harness.search.ledger.Matrix;
 import dev.heddle.harness.search.ledger.Matrix.Stage;
 import dev.heddle.harness.search.ledger.TrialStatus;
+import dev.heddle.harness.world.call.CallPurpose;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,17 @@ class CallSweptTest {
         search.call(Stage.REQUEST, "get", TrialStatus.NOT_TRIED, TrialStatus.UNDECIDED, decided);
 
         search.assertMet(swept());
+    }
+
+    @Test
+    void aChangeNeedsTheLossOfItsRequestAndOfItsReply() {
+        CallPurpose commit = new CallPurpose("commit", CallPurpose.Consequence.VISIBLE);
+        search.call(Stage.REQUEST, commit, TrialStatus.NOT_TRIED, TrialStatus.PASSED);
+        search.call(Stage.REQUEST, commit, TrialStatus.PASSED, TrialStatus.PASSED, TrialStatus.NOT_TRIED);
+
+        search.assertMissing(swept(), "the time ran out before 'n* -> db: commit' was lost both before and after its"
+                + " effect; increase the time limit");
+        search.assertMet(CallSwept.allOf(search.observed()).get(1));
     }
 
     @Test

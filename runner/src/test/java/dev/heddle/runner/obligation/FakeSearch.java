@@ -112,9 +112,13 @@ final class FakeSearch {
 
     /** Adds a call to the database, named {@code n* -> db: PURPOSE}, with a trial for each status. */
     void call(Matrix.Stage stage, String purpose, TrialStatus... statuses) {
-        CallId call = new CallId(new CallId.Route("n*", "db", purpose), 1, "", List.of());
+        call(stage, new CallPurpose(purpose, CallPurpose.Consequence.NONE), statuses);
+    }
+
+    void call(Matrix.Stage stage, CallPurpose purpose, TrialStatus... statuses) {
+        CallId call = new CallId(new CallId.Route("n*", "db", purpose.text()), 1, "", List.of());
         Matrix.Row row = new Matrix.Row(stage, ledger.entries().size(),
-                new CallSite(call, CallPurpose.Consequence.NONE, "A.java:1", 0), "");
+                new CallSite(call, purpose.consequence(), "A.java:1", 0), "");
         for (int i = 0; i < statuses.length; i++) {
             record(new Claim.CallFails(row, CallFault.values()[i], ""), statuses[i]);
         }

@@ -162,6 +162,20 @@ class WholeBuildTest {
     }
 
     @Test
+    void theReplayForOneTestOnlyAsksAboutTheLongDelayOfAnother() {
+        TestSelection both = TestSelection.parse(PACKAGE + "Computing").with(List.of("afterALongLoop", "afterASleep"));
+        Schedule kept = Interleaving.fixed(both).schedule("afterASleep");
+        InterleavingPlan onlyReplays = new InterleavingPlan(1, null, 0, InterleavingPlan.UNTIMED);
+
+        Map<String, TestVerdict> verdicts = run("Computing", options(onlyReplays, AcceptedFailures.NONE, kept), 1);
+
+        TestVerdict other = verdicts.get("afterALongLoop");
+        assertEquals(Status.PASSED, verdicts.get("afterASleep").status());
+        assertEquals(Status.INCONCLUSIVE, other.status(), other::toString);
+        assertEquals("long-delay", other.warnings().get(0).type());
+    }
+
+    @Test
     void anAssertionOnAnotherThreadFailsASpec() {
         TestVerdict verdict = run("threads.Pair", UNTIMED).get("isAlwaysTheFirst");
 

@@ -11,6 +11,7 @@ import dev.heddle.harness.invariant.outcome.ReadFacts;
 import dev.heddle.harness.support.text.ObjectDocument;
 import dev.heddle.harness.support.text.RequestKinds;
 import dev.heddle.harness.world.ListSession;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.command.KeptReply;
 import dev.heddle.system.journal.StoredObject;
@@ -116,6 +117,11 @@ public final class ScenarioListSession implements ListSession {
     @Override
     public List<Fact> keptFacts() {
         return withoutIgnored(data.sources().stream().flatMap(source -> source.facts(payloads).stream()));
+    }
+
+    @Override
+    public List<String> stubCalls(ClientRequest request) {
+        return data.sources().stream().flatMap(source -> source.stubCalls(request).stream()).toList();
     }
 
     /** Leaves out the actors behind an HTTP service, whose caches and counters are not its users' concern. */

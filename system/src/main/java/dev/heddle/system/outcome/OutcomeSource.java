@@ -2,6 +2,7 @@ package dev.heddle.system.outcome;
 
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.Leniency;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -19,6 +20,11 @@ public interface OutcomeSource {
      * values of one are not mistaken for those of another.
      */
     default void advanceSequences() {}
+
+    /** Returns the method of each call by a request that may have had an effect which the facts do not show. */
+    default List<String> stubCalls(ClientRequest request) {
+        return List.of();
+    }
 
     /** Returns the effects that may have been left out of the facts so far. */
     default List<Leniency> leniencies() {

@@ -4,12 +4,14 @@ import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.support.text.RequestKinds;
+import dev.heddle.harness.world.call.CallPurpose;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.system.http.HttpMessage;
 import java.lang.reflect.Method;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The calls that a partner has received and that may change something there. */
 public final class PartnerCalls implements OutcomeSource {
@@ -25,8 +28,8 @@ public final class PartnerCalls implements OutcomeSource {
 
     /** The methods of fakes that have been seen to change their state. */
     private final Set<FakeMethod> changingMethods = new HashSet<>();
-    /** The methods of fakes that have returned a value without changing anything. */
-    private final Set<FakeMethod> queries = new LinkedHashSet<>();
+    /** The methods of fakes that have returned a value without changing anything, with the cause of each call. */
+    private final Map<FakeMethod, List<ClientRequest>> queries = new LinkedHashMap<>();
 
     /** A method of the fake with the given name. */
     public record FakeMethod(String fake, Method method) {
@@ -36,6 +39,11 @@ public final class PartnerCalls implements OutcomeSource {
 
         private boolean returnsValue() {
             return !NO_VALUE.matcher(method.getGenericReturnType().getTypeName()).matches();
+        }
+
+        /** Returns true for a name such as {@code getRate}, which promises what a GET does. */
+        private boolean isNamedAsRead() {
+            return CallPurpose.of(method.getName()).consequence() == CallPurpose.Consequence.NONE;
         }
 
         private String name() {
@@ -69,23 +77,35 @@ public final class PartnerCalls implements OutcomeSource {
      *
      * @param changedFake true if the call has changed the fields of the fake
      */
-    public void add(FakeMethod method, Object arguments, boolean changedFake) {
+    public void add(FakeMethod method, Object arguments, boolean changedFake, ClientRequest cause) {
         Received call = new Received(method.name(), "", arguments);
         if (changedFake) {
             changingMethods.add(method);
             received.add(call);
         } else if (method.returnsValue()) {
-            queries.add(method);
+            queries.computeIfAbsent(method, first -> new ArrayList<>()).add(cause);
         } else if (!changingMethods.contains(method) || !received.contains(call)) {
             received.add(call);
         }
     }
 
     /** Returns the queries of the fakes that no call has changed. A stub or a mock may stand for a real effect. */
+    private Stream<FakeMethod> ofStubs() {
+        return queries.keySet().stream()
+                .filter(query -> changingMethods.stream().noneMatch(one -> one.fake.equals(query.fake)));
+    }
+
+    @Override
+    public List<String> stubCalls(ClientRequest request) {
+        return ofStubs().filter(method -> !method.isNamedAsRead())
+                .flatMap(method -> queries.getOrDefault(method, List.of()).stream()
+                        .filter(cause -> cause == request).map(cause -> method.name()))
+                .toList();
+    }
+
     @Override
     public List<Leniency> leniencies() {
-        return queries.stream().filter(query -> changingMethods.stream().noneMatch(one -> one.fake.equals(query.fake)))
-                .map(query -> Leniency.Rule.UNCHANGED_FAKE.of(query.name())).toList();
+        return ofStubs().map(query -> Leniency.Rule.UNCHANGED_FAKE.of(query.name())).toList();
     }
 
     /**

@@ -157,7 +157,7 @@ public final class ServiceCalls implements ServiceContext {
         if (isInOutcome && !Boolean.FALSE.equals(result)) {
             Object after = fieldsOf(service);
             Unsimulated.run(() -> toFakes.add(new PartnerCalls.FakeMethod(service.toString(), method),
-                    documentOf(name, arguments), !after.equals(before)));
+                    documentOf(name, arguments), !after.equals(before), jvm.port().calls().request()));
         }
         if (result instanceof CompletionStage<?> stage) {
             return after(reply(service, method, arguments), stage);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.Leniency;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.system.http.HttpMessage;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PartnerCallsTest {
     private final PartnerCalls calls = new PartnerCalls();
+    private final ClientRequest request = new ClientRequest(1, () -> "buy", 0);
 
     private void receive(String request, Map<String, String> headers, String body, int status) {
         calls.add("payments", HttpMessage.of(request + " HTTP/1.1", headers, body), status);
@@ -64,7 +66,7 @@ class PartnerCallsTest {
     }
 
     private void call(String fake, String method, boolean changedFake) throws NoSuchMethodException {
-        calls.add(new PartnerCalls.FakeMethod(fake, Store.class.getMethod(method)), "tea", changedFake);
+        calls.add(new PartnerCalls.FakeMethod(fake, Store.class.getMethod(method)), "tea", changedFake, request);
     }
 
     @Test
@@ -90,6 +92,17 @@ class PartnerCallsTest {
         call("store", "put", true);
         call("stub", "status", false);
         assertEquals(List.of(Leniency.Rule.UNCHANGED_FAKE.of("stub.status")), calls.leniencies());
+    }
+
+    @Test
+    void theCallsToAStubAreCountedUnlessTheyAreNamedAsReads() throws NoSuchMethodException {
+        call("store", "status", false);
+        call("store", "put", true);
+        call("stub", "status", false);
+        call("stub", "status", false);
+        call("stub", "getAndIncrement", false);
+        assertEquals(List.of("stub.status", "stub.status"), calls.stubCalls(request));
+        assertEquals(List.of(), calls.stubCalls(ClientRequest.NONE));
     }
 
     @Test

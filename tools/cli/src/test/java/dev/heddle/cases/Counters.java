@@ -6,7 +6,7 @@ import akka.actor.AbstractActor;
 import akka.actor.Status;
 import dev.heddle.api.Scenario;
 
-/** A counter in a shop, which leaves the commands that it does not know unhandled. */
+/** A counter in a shop, which ignores the commands that it does not know. */
 class Counters {
     private static final class Clerk extends AbstractActor {
         private int stock = 1;
@@ -22,8 +22,7 @@ class Counters {
                     .matchEquals("search", search -> getSelf().forward(questions++ == 0 ? 0 : 100_000, getContext()))
                     .matchEquals(0, done -> getSender().tell("found", getSelf()))
                     .match(Integer.class, shelves -> getSelf().forward(shelves - 1, getContext()))
-                    .matchEquals("look", look -> {})
-                    .match(String.class, text -> text.startsWith("wave"), wave -> {})
+                    .matchAny(other -> {})
                     .build();
         }
 
@@ -46,7 +45,7 @@ class Counters {
     }
 
     Scenario tagged() {
-        return sending("look", "wave #friend");
+        return sending("buy tea 1", "wave #friend");
     }
 
     Scenario listed() {

@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
 /** The requests of an execution that has ended, and the rules for which of them succeeded. */
 public final class SentRequests {
@@ -43,18 +42,14 @@ public final class SentRequests {
         }
     }
 
-    /**
-     * Returns a command that the workload does not send: its kind if the system has not accepted it, or its whole text
-     * if that ends in what its author may have taken for a comment.
-     */
-    public Optional<String> obsoleteCommand(Workload workload) {
-        List<ClientEvent> commands = sent(ClientEvent.Role.COMMAND);
-        Optional<String> ofOtherKind = commands.stream().filter(command -> !wasAccepted(command)).map(ClientEvent::text)
-                .filter(text -> !catalog.entries().isEmpty() && catalog.kindOf(text).isEmpty())
-                .map(RequestKinds::of).findFirst();
-        Predicate<String> hasComment = text -> text.contains(" #");
-        return ofOtherKind.or(() -> commands.stream().map(ClientEvent::text).filter(hasComment).findFirst()
-                .filter(any -> WorkloadSample.of(workload).stream().noneMatch(hasComment)));
+    /** Returns the kind of a command that the workload does not send, and that the system has not accepted. */
+    public Optional<String> obsoleteCommand() {
+        if (catalog.entries().isEmpty()) {
+            return Optional.empty();
+        }
+        return sent(ClientEvent.Role.COMMAND).stream()
+                .filter(command -> catalog.kindOf(command.text()).isEmpty() && !wasAccepted(command))
+                .map(command -> RequestKinds.of(command.text())).findFirst();
     }
 
     private boolean wasAccepted(ClientEvent command) {

@@ -42,6 +42,7 @@ public final class Comparison {
      */
     private static final int MAX_VARIATIONS = 24;
 
+    private final ComparedRun compared;
     private final Expectation expectation;
     private final Script script;
     private final Transcript trial;
@@ -57,7 +58,8 @@ public final class Comparison {
         this.runs = runs;
         this.script = script;
         this.trial = trial;
-        expectation = Expectation.of(new ComparedRun(script, trial, given.list));
+        compared = new ComparedRun(script, trial, given.list);
+        expectation = Expectation.of(compared);
     }
 
     /** The facts that are known before any reference has run. */
@@ -66,7 +68,7 @@ public final class Comparison {
     /** Returns the reference that must run next, or empty if the comparison is decided. */
     public Optional<Script> nextReference() {
         List<Script> needed = new ArrayList<>(expectation.references());
-        if (needed.isEmpty() || anyReferenceFailed() || expectation.isMetBy(references())) {
+        if (needed.isEmpty() || anyReferenceFailed() || isExplainedBy(references())) {
             return Optional.empty();
         }
         needed.addAll(expectation.comparedReferences().stream().map(Comparison::repetitionOf).toList());
@@ -81,6 +83,10 @@ public final class Comparison {
         slowedOverlap().ifPresent(overlap -> needed.addAll(List.of(overlap, prolonged(overlap))));
         needed.addAll(expectation.followUps());
         return needed.stream().filter(reference -> !runs.containsKey(reference)).findFirst();
+    }
+
+    private boolean isExplainedBy(References references) {
+        return expectation.isMetBy(references) && RepeatedStubCall.in(compared, references).isEmpty();
     }
 
     private static Script repetitionOf(Script reference) {
@@ -277,7 +283,7 @@ public final class Comparison {
 
     /** Returns the reason why the references cannot serve as a specification, if there is one. */
     public Optional<String> obstacle() {
-        if (expectation.references().isEmpty() || expectation.isMetBy(references())) {
+        if (expectation.references().isEmpty() || isExplainedBy(references())) {
             return Optional.empty();
         }
         if (anyReferenceFailed()) {
@@ -306,12 +312,16 @@ public final class Comparison {
     /** Returns the findings, if the outcome is not that of any reference. No reference may be missing. */
     public List<Finding> findings() {
         assert nextReference().isEmpty() : "the comparison is not decided";
-        if (expectation.references().isEmpty() || expectation.isMetBy(references()) || obstacle().isPresent()) {
+        if (expectation.references().isEmpty() || obstacle().isPresent()) {
             return List.of();
+        }
+        References known = references();
+        if (expectation.isMetBy(known)) {
+            return RepeatedStubCall.in(compared, known).map(RepeatedStubCall::question).stream().toList();
         }
         Map<Script, Transcript> followUps = new HashMap<>();
         completed(expectation.followUps()).forEach(followUp -> followUps.put(followUp.script(), followUp.run()));
-        return expectation.findingsGiven(references(), followUps);
+        return expectation.findingsGiven(known, followUps);
     }
 
     /** Returns the names of the requests whose replies differ from those of some reference. */

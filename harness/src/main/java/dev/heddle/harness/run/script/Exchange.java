@@ -40,7 +40,7 @@ public record Exchange(ListedSend send, Fate fate, int status, String reply, Det
      * @param replyNanos the simulated time of the reply, or of the request if it has none
      */
     public record Details(List<Fact> replyFacts, Work work, List<String> edits, long replyNanos) {
-        static final Details NONE = new Details(List.of(), new Work(List.of(), List.of(), false), List.of(), 0);
+        static final Details NONE = new Details(List.of(), Work.NONE, List.of(), 0);
 
         public List<CallRecord> calls() {
             return work.calls;
@@ -51,8 +51,14 @@ public record Exchange(ListedSend send, Fate fate, int status, String reply, Det
         }
     }
 
-    /** @param choosesAtRandom true if the application or its SQL has drawn a number meanwhile, other than an id */
-    public record Work(List<CallRecord> calls, List<HoldPoint> points, boolean choosesAtRandom) {}
+    /**
+     * @param choosesAtRandom true if the application or its SQL has drawn a number meanwhile, other than an id
+     * @param stubCalls the method of each call that has got a value from a fake that never changes
+     */
+    public record Work(
+            List<CallRecord> calls, List<HoldPoint> points, boolean choosesAtRandom, List<String> stubCalls) {
+        public static final Work NONE = new Work(List.of(), List.of(), false, List.of());
+    }
 
     /** Returns true unless the client has a reason to believe that the request had no effect. */
     public boolean succeeded() {

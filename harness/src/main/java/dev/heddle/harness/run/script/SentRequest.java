@@ -167,8 +167,8 @@ final class SentRequest {
         List<CallRecord> records = calls.stream().map(call -> CallRecord.of(call, world)).toList();
         boolean choosesAtRandom = world.port().calls().randomChoices() > earlierChoices
                 || records.stream().anyMatch(CallRecord::choosesAtRandom);
-        Exchange.Details details = new Exchange.Details(replyFacts(session),
-                new Exchange.Work(records, List.copyOf(points), choosesAtRandom), edits, replyNanos);
+        Exchange.Work work = new Exchange.Work(records, List.copyOf(points), choosesAtRandom, session.stubCalls(cause));
+        Exchange.Details details = new Exchange.Details(replyFacts(session), work, edits, replyNanos);
         return new Exchange(send, fate(), reply().map(Reply::status).orElse(Reply.NO_STATUS),
                 reply().map(Reply::text).map(Secrets::mask).orElse(""), details);
     }

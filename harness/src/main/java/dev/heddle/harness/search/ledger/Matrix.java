@@ -2,6 +2,7 @@ package dev.heddle.harness.search.ledger;
 
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.call.CallSite;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,6 +58,15 @@ public record Matrix(List<Cell> cells) {
         /** Returns true if a client's request causes the call, however indirectly, and without any fault. */
         public boolean causedByRequest() {
             return stage == Stage.REQUEST;
+        }
+
+        /**
+         * Returns true if a fault loses a change that others can see. A caller cannot tell whether the change has taken
+         * effect, and must handle both, so a pass needs both trials.
+         */
+        public boolean needsLoss(CallFault fault) {
+            boolean isLoss = fault == CallFault.LOST_BEFORE || fault == CallFault.LOST_AFTER;
+            return isLoss && site.consequence() == CallPurpose.Consequence.VISIBLE;
         }
 
         /** Returns the call's source line, or the nearest that is known, or an empty string. */

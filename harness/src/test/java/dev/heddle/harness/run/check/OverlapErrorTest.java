@@ -26,7 +26,7 @@ class OverlapErrorTest {
 
     private static Exchange exchange(ListedSend send, boolean fails) {
         Exchange.Details details =
-                new Exchange.Details(List.of(), new Exchange.Work(List.of(), List.of(), false), List.of(), 0);
+                new Exchange.Details(List.of(), Exchange.Work.NONE, List.of(), 0);
         return fails ? new Exchange(send, Exchange.Fate.FAILED, 500, "", details)
                 : new Exchange(send, Exchange.Fate.ACKNOWLEDGED, 200, "", details);
     }

@@ -32,6 +32,7 @@ import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.call.CallSite;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,7 @@ class ComparisonTest {
     }
 
     private static Exchange exchange(ListedSend send, int status, List<HoldPoint> points) {
-        return exchange(send, status, List.of(), new Exchange.Work(List.of(), points, false));
+        return exchange(send, status, List.of(), new Exchange.Work(List.of(), points, false, List.of()));
     }
 
     private static Exchange exchange(ListedSend send, int status, List<Fact> reply, Exchange.Work work) {
@@ -111,6 +112,22 @@ class ComparisonTest {
             runs.put(next, references.apply(next));
         }
         return comparison;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1, true", "2, 2, false", "1, 0, false", "1, 2, false"})
+    void aStubThatGetsMoreCallsThanInAnySerialRunIsAQuestion(int inOverlap, int inSerialRun, boolean asks) {
+        Function<Integer, Transcript> charging = calls -> {
+            Exchange.Work work = new Exchange.Work(List.of(), List.of(), false, Collections.nCopies(calls, "Bank.pay"));
+            return run(sample(HEALING_SECONDS, Map.of()),
+                    List.of(exchange(WRITE, 200, List.of(), work), exchange(WRITE, 200, List.of())));
+        };
+
+        List<Finding> findings =
+                compare(OVERLAP, charging.apply(inOverlap), serial -> charging.apply(inSerialRun)).findings();
+
+        assertEquals(asks ? List.of("QUESTION isolation Bank.pay is called again") : List.of(),
+                findings.stream().map(finding -> finding.weight() + " " + finding.signature()).toList());
     }
 
     private static Optional<Weight> weightIfBothSucceed(Map<Fact, Integer> changes) {
@@ -195,7 +212,7 @@ class ComparisonTest {
     void aPostThatOnlyRemovesIsADeletionUnlessItsCallerGetsSomething(String result, boolean fails) {
         Transcript.Sample removed = sample(HEALING_SECONDS, Map.of(fact(SourceKind.ROW, "code", "spring"), -1));
         Exchange success = exchange(WRITE, 200, List.of(fact(SourceKind.REPLY, "result", result)),
-                new Exchange.Work(List.of(), List.of(), false));
+                Exchange.Work.NONE);
 
         Comparison comparison = compare(OVERLAP, run(removed, List.of(success, success)),
                 serial -> serial.perturbation().sends().isEmpty() ? run(sample(HEALING_SECONDS, Map.of()))
@@ -217,7 +234,7 @@ class ComparisonTest {
 
     private static Transcript replying(boolean choosesAtRandom, Object... numbers) {
         FactSource reply = new FactSource(SourceKind.REPLY, WRITE.name());
-        Exchange.Work work = new Exchange.Work(List.of(), List.of(), choosesAtRandom);
+        Exchange.Work work = new Exchange.Work(List.of(), List.of(), choosesAtRandom, List.of());
         return run(sample(HEALING_SECONDS, Map.of()), Stream.of(numbers)
                 .map(number -> exchange(WRITE, 200, Fact.ofDocument(reply, Map.of("number", number)), work)).toList());
     }
@@ -462,7 +479,7 @@ class ComparisonTest {
     private static Weight weightOfFault(String statuses, List<CallRecord> calls,
             BiFunction<String, String, Transcript> leaving, List<String> facts) {
         String[] replies = statuses.split(" ");
-        Exchange success = exchange(WRITE, 200, List.of(), new Exchange.Work(calls, List.of(), false));
+        Exchange success = exchange(WRITE, 200, List.of(), new Exchange.Work(calls, List.of(), false, List.of()));
         FailedCall failed = new FailedCall(
                 WRITE, CallFault.LOST_BEFORE, "fail-call", CallId.parse("n1 -> db insert #1").orElseThrow());
         Comparison comparison = compare(script(failed), leaving.apply(facts.get(2), replies[0]), other -> {
@@ -483,7 +500,7 @@ class ComparisonTest {
     void anActorThatStoresNothingMustNotGiveItsUsualReply(String reply, Weight weight) {
         ListedRequest ask = listed(WRITE, ListedRequest.Semantics.ASK);
         Function<String, List<Exchange>> replying = text -> List.of(new Exchange(WRITE, Exchange.Fate.ACKNOWLEDGED, 0,
-                text, new Exchange.Details(List.of(), new Exchange.Work(List.of(), List.of(), false), List.of(), 0)));
+                text, new Exchange.Details(List.of(), Exchange.Work.NONE, List.of(), 0)));
         Transcript.Sample nothing = sample(HEALING_SECONDS, Map.of());
         Transcript saved = run(sample(HEALING_SECONDS, Map.of(stored(SourceKind.EVENT, "a"), 1)),
                 replying.apply("Saved[]"));

@@ -68,19 +68,24 @@ class VacuousPassTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            oversells | 'buy tea 1 '        | 10 | in-stock violated
-            oversells | ' buy tea 1'        | 10 | in-stock violated
-            oversells | 'buy tea 1 # again' | 14 | does not send 'buy tea 1 # again'
-            oversells | 'wave # again'      | 14 | does not send 'wave # again'
-            oversells | byu tea 1           | 14 | does not send 'byu'
-            oversells | look                |  0 | passed
-            oversells | buy tea 0           |  0 | passed
-            oversells | buy two coffees     |  0 | passed
-            oversells | count               |  0 | passed
-            tagged    | 'wave #stranger'    |  0 | passed
+            oversells | violation: in-stock | 'buy tea 1 '        | 10 | in-stock violated
+            oversells | violation: in-stock | ' buy tea 1'        | 10 | in-stock violated
+            oversells | violation: in-stock | 'buy tea 1 # again' | 14 | kept.schedule:10
+            oversells | violation: in-stock | 'wave # again'      | 14 | the scenario sends no command like that
+            oversells | violation: in-stock | buy  tea 1          | 14 | the scenario sends no command like that
+            oversells | violation: in-stock | byu tea 1           | 14 | the scenario sends no command like that
+            oversells | violation: in-stock | buy tae 1           | 14 | .waives("replayed:kept.schedule")
+            oversells | violation: in-stock | look                |  0 | passed
+            oversells | violation: in-stock | buy tea 0           |  0 | passed
+            oversells | origin: edited      | 'buy tea 1 # again' | 14 | give a comment a line of its own
+            oversells | origin: edited      | buy two coffees     |  0 | passed
+            oversells | origin: edited      | count               |  0 | passed
+            tagged    | violation: in-stock | 'wave #friend'      |  0 | passed
+            tagged    | origin: edited      | 'wave #stranger'    |  0 | passed
             """)
-    void anEditedCommandIsNotJustIgnored(String scenario, String command, int exit, String words) throws IOException {
-        Path file = keep(COUNTERS + "#" + scenario, "violation: in-stock", command);
+    void anEditedCommandIsNotJustIgnored(String scenario, String header, String command, int exit, String words)
+            throws IOException {
+        Path file = keep(COUNTERS + "#" + scenario, header, command);
 
         expect(CliRun.withTestClasses("replay", "--as-test", file.toString()), exit, words);
     }

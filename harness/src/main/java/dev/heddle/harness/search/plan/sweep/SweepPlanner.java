@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 final class SweepPlanner implements Planner {
     /** The groups of trials, in the order in which they run. */
     enum Tier {
-        /** One fault at each call that a request causes. A pass needs these. */
+        /** One fault at each call that a request causes, or two at a change. A pass needs these. */
         REQUIRED,
         REQUEST,
         BACKGROUND,
@@ -61,8 +61,14 @@ final class SweepPlanner implements Planner {
         this.sharesRounds = sharesRounds;
         baseline.trials.stream().filter(FaultTrial::isAllowed).map(trial -> trial.last().row())
                 .filter(Matrix.Row::causedByRequest).distinct().map(this::trialsAt).filter(this::needsOwnResult)
-                .forEach(atCall -> required.add(atCall.get(0).id()));
+                .flatMap(SweepPlanner::requiredOf).forEach(trial -> required.add(trial.id()));
         singleFaults = inBatches(baseline.trials);
+    }
+
+    private static Stream<FaultTrial> requiredOf(List<FaultTrial> atCall) {
+        Stream<FaultTrial> losses =
+                atCall.stream().filter(trial -> trial.last().row().needsLoss(trial.last().fault()));
+        return Stream.concat(Stream.of(atCall.get(0)), losses);
     }
 
     /** Returns false for a call that the comparisons cover, with a fault of their own or with a restart. */
@@ -115,13 +121,14 @@ final class SweepPlanner implements Planner {
         return new SweepTrial(plan, TrialExecution.Pace.QUICK, tierOf(plan) == Tier.REQUIRED);
     }
 
-    /** Returns the next fault at the call of a required trial that has had no result. */
+    /** Returns the next fault at the call of a required trial that has had no result, unless that is required too. */
     Optional<SweepTrial> substituteFor(SweepTrial trial) {
         if (!trial.isRequired()) {
             return Optional.empty();
         }
         return trialsAt(trial.plan().last().row()).stream().dropWhile(other -> !other.equals(trial.plan())).skip(1)
-                .findFirst().map(next -> new SweepTrial(next, TrialExecution.Pace.QUICK, true));
+                .findFirst().filter(next -> !required.contains(next.id()))
+                .map(next -> new SweepTrial(next, TrialExecution.Pace.QUICK, true));
     }
 
     /** Records the second faults that a batch has revealed. They are planned in the order of the batches. */

@@ -67,7 +67,8 @@ class ComparisonPlannerTest {
         moves.put(CallFault.CRASH_AFTER, List.of("crash"));
         CallRecord call = new CallRecord(id, new CallSite(id, consequence, "", 0), sql, false, moves);
         exchanges.add(new Exchange(new ListedSend("n1", name), Exchange.Fate.ACKNOWLEDGED, 200, "",
-                new Exchange.Details(List.of(), new Exchange.Work(List.of(call), List.of(), false), List.of(), 0)));
+                new Exchange.Details(List.of(), new Exchange.Work(List.of(call), List.of(), false, List.of()),
+                        List.of(), 0)));
     }
 
     private ComparisonPlanner planner() {
@@ -160,7 +161,7 @@ class ComparisonPlannerTest {
         Exchange success = exchanges.remove(exchanges.size() - 1);
         effects.put(exchanges.size(), Set.of());
         exchanges.add(new Exchange(success.send(), Exchange.Fate.REFUSED, 409, "",
-                new Exchange.Details(List.of(), new Exchange.Work(List.of(), List.of(), false), List.of(), 0)));
+                new Exchange.Details(List.of(), Exchange.Work.NONE, List.of(), 0)));
         return success;
     }
 

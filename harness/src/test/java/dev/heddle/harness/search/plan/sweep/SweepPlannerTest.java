@@ -28,8 +28,10 @@ class SweepPlannerTest {
     private final Baseline baseline = new Baseline();
 
     private static PlannedFault fault(Stage stage, String purpose, CallFault fault, String move) {
+        CallPurpose.Consequence consequence =
+                purpose.equals("commit") ? CallPurpose.Consequence.VISIBLE : CallPurpose.Consequence.NONE;
         CallId call = new CallId(new CallId.Route("n*", "db", purpose), 1, "pay", List.of());
-        Matrix.Row row = new Matrix.Row(stage, 0, new CallSite(call, CallPurpose.Consequence.NONE, "", 0), "");
+        Matrix.Row row = new Matrix.Row(stage, 0, new CallSite(call, consequence, "", 0), "");
         return new PlannedFault(
                 row, fault, fault.injectionNamed(move).orElseThrow(), true, 1, new Call.Parties("n1", "db", null));
     }
@@ -74,6 +76,19 @@ class SweepPlannerTest {
         assertEquals(List.of("lost before login", "crash after login"), namesIn(planner, 2));
         assertEquals(List.of(Priority.REQUIRED, Priority.OPTIONAL), List.of(planner.priority(0), planner.priority(1)));
         assertEquals(2, planner.requiredTrials().required(Claim.CallFails.class).count());
+    }
+
+    @Test
+    void aChangeMustBeLostBothBeforeAndAfterItsEffect() {
+        for (String purpose : List.of("get", "commit")) {
+            survey(Stage.REQUEST, purpose);
+            baseline.trials.add(trial(fault(Stage.REQUEST, purpose, CallFault.LOST_AFTER, "fail-call")));
+        }
+        SweepPlanner planner = planner(SweepLimits.ofTrials(3, 100));
+
+        assertEquals(List.of("lost before commit", "lost after commit", "lost before get"), namesIn(planner, 0));
+        assertEquals(3, planner.requiredTrials().required(Claim.CallFails.class).count());
+        assertEquals(Optional.empty(), planner.substituteFor(trialsIn(planner, 0).get(1)));
     }
 
     @Test
