@@ -58,10 +58,7 @@
   </modules>
 
   <properties>
-    <!-- Heddle runs inside the JVM of the program under test, so it must load on the JDKs that such programs use. -->
-    <maven.compiler.release>17</maven.compiler.release>
-    <!-- The profile "lint" raises it. -->
-    <oldest.build.jdk>${maven.compiler.release}</oldest.build.jdk>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
@@ -96,9 +93,8 @@
          that runs the same code for a minute takes the second value. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.compiler.optimizing>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5 -XX:-OmitStackTraceInFastThrow</test.compiler.optimizing>
-    <!-- Flags that a JDK does not know are ignored: 17 has no Unsafe warnings to silence. Classes and their code need
-         much room. -->
-    <heddle.test.jvm>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+UseSerialGC ${test.compiler} -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=1g -Xms1200m -Xmn400m</heddle.test.jvm>
+    <!-- Classes and their code need much room. -->
+    <heddle.test.jvm>--sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+UseSerialGC ${test.compiler} -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=1g -Xms1200m -Xmn400m</heddle.test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -519,7 +515,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion><version>3.10</version></requireMavenVersion>
-                <requireJavaVersion><version>${oldest.build.jdk}</version></requireJavaVersion>
+                <requireJavaVersion><version>${maven.compiler.release}</version></requireJavaVersion>
               </rules>
             </configuration>
           </execution>
@@ -618,7 +614,6 @@
       <properties>
         <!-- Only here, because the new warnings of a later JDK must not break a user's build. -->
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
-        <oldest.build.jdk>25</oldest.build.jdk>
       </properties>
       <build>
         <plugins>

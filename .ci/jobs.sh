@@ -6,7 +6,7 @@ JOBS="\
 quick            landing  the format, and the README's mvn verify
 long             landing  static analysis, and the long tests, with the searches for the Raft's eight bugs
 conformance      landing  the conformance suite, and Testcontainers
-end-to-end       landing  the command line on two JDKs, the scripts, and the quick rows of the scoreboard
+end-to-end       landing  the command line, the scripts, and the quick rows of the scoreboard
 pages            landing  the documentation, and the report in a browser
 builds           landing  sbt and Gradle builds, among them Play, specs2 and a multi-JVM spec
 correct-clusters landing  the default search of three correct clustered applications, with three seeds
@@ -24,8 +24,7 @@ known-bugs       nightly  the searches for Akka's known bugs, in affected and fi
 maven-plugin     nightly  the Maven plugin's nested builds
 ways-in          nightly  the table of the ways in, and the remaining builds
 postgres         nightly  PostgreSQL: searches, repeatability and kills
-jdk-17           nightly  the README's mvn verify on JDK 17
-jdk-21           nightly  the README's mvn verify on JDK 21, and PostgreSQL's tests with its newest release
+newest-postgres  nightly  PostgreSQL's tests with its newest release
 linux            nightly  the network inventory on real Linux, killed runs, and a full disk
 doc-commands     nightly  all commands of the documentation
 speed            nightly  the CPU time of typical commands, against a fixed commit
@@ -89,11 +88,8 @@ job_end_to_end() {
     (cd / && "$OLDPWD/heddle" --version)
 
     step "the command line and the scripts"
-    mkdir "$work/default-jdk"
-    in_parallel ".ci/oldest-jdk '$work/oldest-jdk'" ".ci/end-to-end '$work/default-jdk' all" \
-        'checks/scoreboard/run quick' .ci/scripts .ci/benchmark-figures .ci/debugger-terminal
-    diff -r "$work/default-jdk" "$work/oldest-jdk"
-    echo "schedules and traces are the same on both JDKs"
+    in_parallel .ci/end-to-end 'checks/scoreboard/run quick' .ci/scripts .ci/benchmark-figures .ci/debugger-terminal \
+        .ci/first-start
 }
 
 job_pages() {
@@ -216,27 +212,22 @@ job_postgres() {
     services/postgres/check
 }
 
-job_jdk_17() {
-    install_from_conda_forge "$work/jdk-17" openjdk=17
-    run_quick_tests_on "$work/jdk-17/lib/jvm"
-}
-
 # The other jobs use the PostgreSQL of the distribution.
-job_jdk_21() {
-    step "JDK 21 and the newest PostgreSQL"
+job_newest_postgres() {
+    step "the newest PostgreSQL"
     # PostgreSQL's tests also need the C compiler.
     .ci/install-postgres
-    install_from_conda_forge "$work/jdk" openjdk=21
     install_from_conda_forge "$work/postgres" postgresql
     # Under root, the server runs as nobody, who must reach its programs.
     chmod 711 "$work"
     export HEDDLE_POSTGRES=$work/postgres/bin
-    run_quick_tests_on "$work/jdk/lib/jvm"
-    step "the rewritten JDK, and the long tests of $("$HEDDLE_POSTGRES/postgres" --version)"
+    copy_sources "$work/sources-$job"
+    cd "$work/sources-$job" || return
+    step "the tests of $("$HEDDLE_POSTGRES/postgres" --version)"
     # Another major version of PostgreSQL takes other steps, so its explanations differ from the saved files. The tests
     # rewrite the files in this copy, and still check the cause that each explanation names.
-    maven_tests -pl services/postgres -am "$LONG_TESTS" -Dmaven.test.failure.ignore -Dexplanations.renew \
-        -Dtest='BoundaryTest,RewrittenJdkTest,dev.heddle.postgres.*Test,dev.heddle.sql.*Test' \
+    maven_tests -pl services/postgres -am "$ALL_TESTS" -Dmaven.test.failure.ignore -Dexplanations.renew \
+        -Dtest='dev.heddle.lockstep.*Test,dev.heddle.postgres.*Test,dev.heddle.sql.*Test' \
         -Dsurefire.failIfNoSpecifiedTests=false test
 }
 

@@ -71,16 +71,6 @@ maven_tests() { # arguments
     .ci/count-tests "$work/tests-started" | tee -a "$work/test-counts"
 }
 
-# Switches the job to another JDK, and to a copy of the sources, as other jobs must not get classes from its compiler.
-run_quick_tests_on() { # the directory of a JDK
-    export JAVA_HOME=$1
-    PATH=$JAVA_HOME/bin:$PATH
-    copy_sources "$work/sources-$job"
-    cd "$work/sources-$job" || return
-    step "the quick tests ($(java -version 2>&1 | head -n 1))"
-    maven_tests -Dmaven.test.failure.ignore verify
-}
-
 # Prints the class files that Surefire takes for tests by default.
 test_classes() {
     find {*,*/*}/target/test-classes -not -name '*$*' \

@@ -22,16 +22,12 @@ jobs:
   macos:
     runs-on: macos-15
     timeout-minutes: 45
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 21, 25]
     steps:
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262 # v4.4.0
       - uses: actions/setup-java@cf277c60eb25467037889841efdb72551f06f6c3 # v4.9.1
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - run: .ci/install-maven "$RUNNER_TEMP/maven" >> "$GITHUB_PATH"
       - name: The README's search, which must find its bug
@@ -48,7 +44,7 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
-          name: reports-macos-${{ matrix.java }}
+          name: reports-macos
           path: '**/target/surefire-reports'
 
   # The one check that branch protection requires. It always runs, because GitHub counts a skipped job as passed.

@@ -44,7 +44,7 @@ jobs:
       - uses: actions/setup-java@cf277c60eb25467037889841efdb72551f06f6c3 # v4.9.1
         with:
           distribution: temurin
-          # The last one is the default.
+          # The last one is the default. .ci/first-start checks that Heddle refuses the other.
           java-version: |
             17
             25
@@ -54,11 +54,11 @@ jobs:
       - run: .ci/install-maven "$RUNNER_TEMP/maven" >> "$GITHUB_PATH"
       # .ci/kills and checks/network/run need user namespaces, which Ubuntu 24.04 restricts.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      # checks/ways-in/run installs sbt with micromamba, and the jobs jdk-17 and jdk-21 their JDKs and PostgreSQL.
+      # checks/ways-in/run installs Gradle and sbt with micromamba, and the job newest-postgres its server.
       - run: |
           "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/mamba" --override-channels -c conda-forge micromamba
           echo "$RUNNER_TEMP/mamba/bin" >> "$GITHUB_PATH"
-      - run: OLDEST_JDK=$JAVA_HOME_17_X64 .ci/run "$JOB"
+      - run: OLDER_JDK=$JAVA_HOME_17_X64 .ci/run "$JOB"
         env:
           JOB: ${{ matrix.job }}
       # For a tag, the release does this, against the version before its own.

@@ -44,13 +44,6 @@
           <generateBackupPoms>false</generateBackupPoms>
           <!-- Matches everything but releases. -->
           <ignoredVersions>(?![0-9.]+(Final|RELEASE)?$).*</ignoredVersions>
-          <properties>
-            <!-- Quarkus 4 needs Java 21, and the round trips run on Java 17. -->
-            <property>
-              <name>quarkus.version</name>
-              <version>[3,3.999)</version>
-            </property>
-          </properties>
         </configuration>
       </plugin>
     </plugins>

@@ -54,10 +54,6 @@ function writeJavadoc() {
   run('javadoc', ['-quiet', '-notimestamp', '-Xdoclint:all,-missing', '-encoding', 'UTF-8', '-d', `${HTML}/api`,
     '-doctitle', 'Heddle API', '-windowtitle', 'Heddle API', '-header', `<a href="${base}">Heddle</a>`,
     '-cp', classPath.join(':'), ...files])
-  // The Javadoc of JDK 17 links to an anchor and a font that it does not write.
-  const edit = (file, text) => fs.existsSync(file) && fs.writeFileSync(file, read(file).replace(text, ''))
-  edit(`${HTML}/api/constant-values.html`, ' href="#dev.heddle"')
-  edit(`${HTML}/api/stylesheet.css`, /@import .*dejavu.*/)
 }
 
 /** Returns the links of a built page whose file or anchor is not in the site. */

@@ -114,6 +114,7 @@ build() {
         *GC*) memory= ;;
         *) memory="-XX:+UseParallelGC -XX:InitialRAMPercentage=5 -XX:MetaspaceSize=256m -XX:+UseTransparentHugePages" ;;
     esac
+    # The JVM on macOS does not know the flag for huge pages.
     (cd "$root" && MAVEN_OPTS="-XX:+IgnoreUnrecognizedVMOptions $memory ${MAVEN_OPTS:-}" \
         "$mvn" -B -ntp -Dstyle.color=never -T 1C -pl $module -am -Dmaven.test.skip=true package 2>&1 < /dev/null 9>&- \
         && : > "$built.done") | tee "$log" | show_progress >&2

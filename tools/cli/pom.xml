@@ -148,6 +148,20 @@
     </resources>
     <plugins>
       <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <!-- The one class that an older JDK must be able to load. -->
+          <execution>
+            <id>java-version-check</id>
+            <goals><goal>compile</goal></goals>
+            <configuration>
+              <release>11</release>
+              <compileSourceRoots><root>${project.basedir}/src/main/java11</root></compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Most of these tests use one core, and no other module is left to be built beside them. -->
@@ -254,7 +268,7 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.heddle.cli.Main</mainClass>
                   <manifestEntries>
-                    <Launcher-Agent-Class>dev.heddle.jvm.agent.Agent</Launcher-Agent-Class>
+                    <Launcher-Agent-Class>dev.heddle.cli.JavaVersionCheck</Launcher-Agent-Class>
                     <Premain-Class>dev.heddle.jvm.agent.Agent</Premain-Class>
                     <Can-Retransform-Classes>true</Can-Retransform-Classes>
                     <Implementation-Title>Heddle</Implementation-Title>

@@ -163,7 +163,7 @@ class ExecutorTest {
         }
     }
 
-    /** The expected steps were recorded on Java 17. Other JDKs must take the same steps at the same times. */
+    /** Every JDK must take the same steps at the same times. */
     @Test
     void theStepsAreTheSameOnEveryJdk() {
         assertEquals("""

@@ -93,7 +93,7 @@ final class RandomSocketOperations {
     }
 
     private Object connect() throws IOException {
-        // The socket of a connected channel is left out, because its exception differs between JDK 17 and 25.
+        // The socket of a connected channel is left out, because the JDK does not specify its exception.
         if (channel == null || !channel.isConnected() && random.nextBoolean()) {
             socket.connect(listener.getLocalSocketAddress());
         } else if (!channel.connect(listener.getLocalSocketAddress())) {

@@ -29,8 +29,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The life of a thread, as the application sees it. */
 @ExtendWith(Rewritten.class)
 class ThreadTest {
-    private static final boolean HAS_VIRTUAL_THREADS = Runtime.version().feature() >= 21;
-
     @Test
     void aThreadGoesThroughItsStates() {
         assertEquals("NEW false\nRUNNABLE true\nTIMED_WAITING true\nWAITING true\nTERMINATED false", transcript(() -> {
@@ -113,18 +111,15 @@ class ThreadTest {
         assertNull(local.get());
     }
 
-    /** Java 17 has no virtual threads, so the same program uses ordinary threads there. */
     @Test
     void virtualThreadsWaitInSimulatedTime() {
-        String line = HAS_VIRTUAL_THREADS + " at 3s";
+        String line = "true at 3s";
         assertEquals(String.join("\n", line, line, "ended at 3s"), transcript(() -> {
-            ExecutorService executor = HAS_VIRTUAL_THREADS
-                    ? (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null)
-                    : Executors.newCachedThreadPool();
+            ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
             for (int i = 0; i < 2; i++) {
                 executor.execute(Simulation.unchecked(() -> {
                     Thread.sleep(3_000);
-                    noteTime(Thread.currentThread().getClass() != Thread.class);
+                    noteTime(Thread.currentThread().isVirtual());
                 }));
             }
             executor.shutdown();

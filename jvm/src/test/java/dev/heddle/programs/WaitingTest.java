@@ -221,7 +221,6 @@ class WaitingTest {
 
     @Test
     void waitersLeaveAFairQueueInAnyOrder() {
-        // In this order, the last waiter to leave spins in JDK 17.
         int[] arrivalSeconds = {1, 2, 3, 7, 9, 10};
         int[] departureSeconds = {6, 4, 5, 8, 30, 11};
         assertEquals("1 left at 4s\n2 left at 5s\n0 left at 6s\n3 left at 8s\n5 left at 11s\n4 was served at 12s",

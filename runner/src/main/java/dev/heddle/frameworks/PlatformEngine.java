@@ -68,8 +68,7 @@ final class PlatformEngine implements TestFramework {
                 }
             } catch (ServiceConfigurationError | NoClassDefFoundError e) {
                 // The engines on Heddle's classpath implement another class loader's copy of the interface. Heddle's
-                // own engines may also fail to link in this loader, and are not needed. JDK 17 wraps that error and
-                // names the engine; JDK 25 throws it as it is, with the name of the missing class.
+                // own engines may also fail to link in this loader, and are not needed.
                 String message = String.valueOf(e.getMessage());
                 if (Stream.of("not a subtype", "dev.heddle.junit.", "dev/heddle/").noneMatch(message::contains)) {
                     throw e;

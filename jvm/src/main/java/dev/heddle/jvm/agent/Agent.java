@@ -65,7 +65,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.SubmissionPublisher;
 import java.util.logging.LogManager;
 import java.util.stream.Stream;
 import net.bytebuddy.agent.ByteBuddyAgent;
@@ -165,8 +164,8 @@ public final class Agent {
         // These initializers add a shutdown hook and read the security properties. Both belong to the real JVM, and not
         // to the process that happens to use the class first.
         initialize(LogManager.class, Security.class);
-        // These classes store the common pool in a static field, which would keep the first simulation alive.
-        initialize(CompletableFuture.class, SubmissionPublisher.class);
+        // This class stores the common pool in a static field, which would keep the first simulation alive.
+        initialize(CompletableFuture.class);
         JdkRewriter.install(jvm, HANDLERS);
         ApplicationLog.locateBy(Carrier::log);
         BareHashes.readBy(IdentityHashes::existing);

@@ -278,8 +278,8 @@ public final class FutureCalls {
     /** @param holder an exception, or a JDK object that may {@linkplain HeldExceptions hold} one */
     @Intercept.BeforeBody({COMPLETABLE + ".uniComposeExceptionallyStage",
         COMPLETABLE + "$UniComposeExceptionally.tryFire", COMPLETABLE + ".isCompletedExceptionally",
-        COMPLETABLE + ".state?", COMPLETABLE + ".exceptionNow?", TASK + ".state?", FORK_JOIN + ".getException",
-        FORK_JOIN + ".getThrowableException?", FORK_JOIN + ".isCompletedAbnormally"})
+        COMPLETABLE + ".state", COMPLETABLE + ".exceptionNow", TASK + ".state", FORK_JOIN + ".getException",
+        FORK_JOIN + ".isCompletedAbnormally"})
     public static void beforeFailureIsRead(@Nullable Object holder) {
         advance(holder, State.HANDLED);
     }

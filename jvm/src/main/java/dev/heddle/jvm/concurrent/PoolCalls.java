@@ -42,21 +42,10 @@ public final class PoolCalls {
         return Carrier.current() == null ? runtime.availableProcessors() : SimulatedMachine.PROCESSORS;
     }
 
-    @Intercept.Read({"java.util.concurrent.ForkJoinPool.common", "java.util.concurrent.CompletableFuture.ASYNC_POOL",
-        "java.util.concurrent.SubmissionPublisher.ASYNC_POOL?"})
+    @Intercept.Read({"java.util.concurrent.ForkJoinPool.common", "java.util.concurrent.CompletableFuture.ASYNC_POOL"})
     public static Object commonPool(Object real) {
         SimulatedThread thread = SimulatedThread.current();
         return thread == null ? real : CommonPool.of(SimulatedProcess.of(thread));
-    }
-
-    @Intercept.Read("java.util.concurrent.CompletableFuture.USE_COMMON_POOL?")
-    public static boolean usesCommonPool(boolean real) {
-        return real || SimulatedThread.current() != null;
-    }
-
-    @Intercept.Read("java.util.concurrent.ForkJoinPool.COMMON_PARALLELISM?")
-    public static int commonParallelism(int real) {
-        return SimulatedThread.current() == null ? real : CommonPool.PARALLELISM;
     }
 
     /** Returns the number of parts into which a parallel stream is split. */
@@ -112,7 +101,7 @@ public final class PoolCalls {
     }
 
     /** Returns the thread pool for {@link AsynchronousFileChannel}s, except on Windows. */
-    @Intercept.Read("sun.nio.ch.SimpleAsynchronousFileChannelImpl$DefaultExecutorHolder.defaultExecutor?")
+    @Intercept.Read("sun.nio.ch.SimpleAsynchronousFileChannelImpl$DefaultExecutorHolder.defaultExecutor")
     public static Object fileThreads(Object real) {
         SimulatedThread thread = SimulatedThread.current();
         return thread == null ? real : SimulatedProcess.of(thread).singleton("files", PoolCalls::newFilePool);

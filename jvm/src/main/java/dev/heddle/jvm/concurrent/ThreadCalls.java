@@ -16,7 +16,7 @@ public final class ThreadCalls {
 
     private ThreadCalls() {}
 
-    /** Waits for a thread's monitor. In Java 17 these methods are synchronized, so their bodies would be too late. */
+    /** Waits for a thread's monitor before the call, because the body of a synchronized method would be too late. */
     @Intercept.BeforeCall({"java.lang.Thread.join", "java.lang.Thread.setName"})
     public static void beforeLocking(Thread target) {
         SimulatedThread caller = SimulatedThread.current();
@@ -105,7 +105,7 @@ public final class ThreadCalls {
         return runsNode() && SimulatedThread.on(target) != null;
     }
 
-    @Intercept.Body(value = "java.lang.Thread.getState|java.lang.Thread.threadState", when = "isKnown")
+    @Intercept.Body(value = "java.lang.Thread.threadState", when = "isKnown")
     public static Thread.State state(Thread target) {
         return ThreadView.state(target);
     }
@@ -140,14 +140,14 @@ public final class ThreadCalls {
     /**
      * Creates an ordinary thread in place of a virtual thread. That is enough, because only one thread runs at a time.
      */
-    @Intercept.Body("java.lang.ThreadBuilders.newVirtualThread?")
+    @Intercept.Body("java.lang.ThreadBuilders.newVirtualThread")
     public static Thread newVirtualThread(Object scheduler, String name, int characteristics, Runnable task) {
         return new Virtual(task, name == null ? "" : name, (characteristics & NO_INHERIT_THREAD_LOCALS) == 0);
     }
 
     @Intercept.Call(value = "java.lang.Thread.isVirtual", by = Intercept.Callers.CODE_UNDER_TEST)
     public static boolean isVirtual(Thread thread) {
-        return thread instanceof Virtual || thread.getClass().getName().equals("java.lang.VirtualThread");
+        return thread instanceof Virtual || thread.isVirtual();
     }
 
     private static final class Virtual extends Thread {

@@ -78,12 +78,12 @@ public final class ThreadListCalls {
 
     // ---- management ----
 
-    @Intercept.Body(BEAN + "getThreadCount?")
+    @Intercept.Body(BEAN + "getThreadCount")
     public static int count() {
         return live().size();
     }
 
-    @Intercept.Body(BEAN + "getDaemonThreadCount?")
+    @Intercept.Body(BEAN + "getDaemonThreadCount")
     public static int daemonCount() {
         return (int) live().stream().filter(ThreadCalls::isDaemon).count();
     }
@@ -92,27 +92,27 @@ public final class ThreadListCalls {
      * Returns the peak number of application threads, including the main thread, or the current count if that is
      * larger.
      */
-    @Intercept.Body(BEAN + "getPeakThreadCount?")
+    @Intercept.Body(BEAN + "getPeakThreadCount")
     public static int peakCount() {
         return Math.max(count(), process().threads().peakCount() + 1);
     }
 
-    @Intercept.Body(BEAN + "getTotalStartedThreadCount?")
+    @Intercept.Body(BEAN + "getTotalStartedThreadCount")
     public static long startedCount() {
         return Math.max(count(), process().threads().startedCount() + 1);
     }
 
-    @Intercept.Body(BEAN + "getAllThreadIds?")
+    @Intercept.Body(BEAN + "getAllThreadIds")
     public static long[] ids() {
         return live().stream().mapToLong(ThreadCalls::id).toArray();
     }
 
-    @Intercept.Body(BEAN + "findDeadlockedThreads?")
+    @Intercept.Body(BEAN + "findDeadlockedThreads")
     public static long[] deadlocked() {
         return inCycles(false);
     }
 
-    @Intercept.Body(BEAN + "findMonitorDeadlockedThreads?")
+    @Intercept.Body(BEAN + "findMonitorDeadlockedThreads")
     public static long[] deadlockedOnMonitors() {
         return inCycles(true);
     }
@@ -128,32 +128,32 @@ public final class ThreadListCalls {
      * Reports CPU time and allocated bytes as unknown. The real values would differ between runs and would belong to
      * other threads.
      */
-    @Intercept.Body({BEAN + "getThreadCpuTime?", BEAN + "getThreadUserTime?", BEAN + "getThreadAllocatedBytes?"})
+    @Intercept.Body({BEAN + "getThreadCpuTime", BEAN + "getThreadUserTime", BEAN + "getThreadAllocatedBytes"})
     public static long usage(Object bean, long id) {
         return UNKNOWN;
     }
 
-    @Intercept.Body({BEAN + "getThreadCpuTime?", BEAN + "getThreadUserTime?", BEAN + "getThreadAllocatedBytes?"})
+    @Intercept.Body({BEAN + "getThreadCpuTime", BEAN + "getThreadUserTime", BEAN + "getThreadAllocatedBytes"})
     public static long[] usage(Object bean, long[] ids) {
         return LongStream.of(ids).map(id -> UNKNOWN).toArray();
     }
 
-    @Intercept.Body(BEAN + "dumpAllThreads?")
+    @Intercept.Body(BEAN + "dumpAllThreads")
     public static Object dump(Object bean, boolean monitors, boolean synchronizers, int depth) {
         return infos(bean, ids(), depth);
     }
 
-    @Intercept.Body(BEAN + "getThreadInfo?")
+    @Intercept.Body(BEAN + "getThreadInfo")
     public static Object infos(Object bean, long[] ids, boolean monitors, boolean synchronizers) {
         return infos(bean, ids, Integer.MAX_VALUE);
     }
 
-    @Intercept.Body(BEAN + "getThreadInfo?")
+    @Intercept.Body(BEAN + "getThreadInfo")
     public static Object infos(Object bean, long[] ids, boolean monitors, boolean synchronizers, int depth) {
         return infos(bean, ids, depth);
     }
 
-    @Intercept.Body(BEAN + "getThreadInfo?")
+    @Intercept.Body(BEAN + "getThreadInfo")
     public static Object infos(Object bean, long[] ids, int depth) {
         Map<Long, Thread> threads = new HashMap<>();
         live().forEach(thread -> threads.put(ThreadCalls.id(thread), thread));

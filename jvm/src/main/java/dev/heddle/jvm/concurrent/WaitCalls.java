@@ -167,14 +167,6 @@ public final class WaitCalls {
         giveWay(Spinning.SPIN_NANOS);
     }
 
-    /**
-     * Leaves the node of a waiter that has given up in a fair {@code SynchronousQueue}, where the next transfer skips
-     * it. JDK 17 can spin while it unlinks that node, until another thread joins the queue, and would never give way to
-     * that thread. HikariCP's callers wait in such a queue.
-     */
-    @Intercept.Body("java.util.concurrent.SynchronousQueue$TransferQueue.clean?")
-    public static void keepCancelledWaiter() {}
-
     @SuppressWarnings("ThreadPriorityCheck") // Outside a simulation, the application's call keeps its effect.
     private static void giveWay(int nanos) {
         SimulatedThread thread = SimulatedThread.current();

@@ -95,11 +95,8 @@ final class HeapWalk {
     /** Adds the fields that a subclass of a thread declares, and the code that the thread runs. */
     void addThread(Thread thread) {
         addFields(new Place("a thread", Origin.NONE, thread));
-        // JDK 19 has moved the field into a holder.
-        Optional<Object> task = Runtime.version().feature() < 19
-                ? read(thread, Thread.class, "target")
-                : read(thread, Thread.class, "holder").flatMap(holder -> read(holder, holder.getClass(), "task"));
-        task.ifPresent(code -> addRoot("a thread", code));
+        read(thread, Thread.class, "holder").flatMap(holder -> read(holder, holder.getClass(), "task"))
+                .ifPresent(code -> addRoot("a thread", code));
     }
 
     private static Optional<Object> read(Object object, Class<?> owner, String field) {

@@ -12,7 +12,6 @@ import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** The system calls through which {@code java.nio.file} reads and sets file attributes. */
 public final class AttributeCalls {
@@ -64,12 +63,7 @@ public final class AttributeCalls {
 
     // ---- reading ----
 
-    @Intercept.Native(value = CALL + "stat0?", when = "readsSimulated")
-    public static void stat(long path, Object attributes) throws Exception {
-        statAt(NO_DIRECTORY, path, 0, attributes);
-    }
-
-    @Intercept.Native(value = CALL + "stat0?", when = "readsSimulated")
+    @Intercept.Native(value = CALL + "stat0", when = "readsSimulated")
     public static int statOrError(long path, Object attributes) {
         return Unix.errorOf(() -> describe(at(path).inode(), attributes));
     }
@@ -84,19 +78,9 @@ public final class AttributeCalls {
         Unix.run(() -> describe(at(directory, path, flags).inode(), attributes));
     }
 
-    @Intercept.Native(value = CALL + "fstat|" + CALL + "fstat0", when = "isSimulated")
+    @Intercept.Native(value = CALL + "fstat0", when = "isSimulated")
     public static void statOpen(int descriptor, Object attributes) throws Exception {
         Unix.run(() -> describe(opened(descriptor).inode(), attributes));
-    }
-
-    /** Returns the type and the permissions of a file, or 0 if it does not exist. */
-    @Intercept.Native(value = CALL + "stat1?", when = "readsSimulated")
-    public static int mode(long path) {
-        try {
-            return mode(at(path).inode());
-        } catch (ErrnoException missing) {
-            return 0;
-        }
     }
 
     private static int mode(Inode inode) {
@@ -130,21 +114,11 @@ public final class AttributeCalls {
         Memory.UNSAFE.putInt(struct, Memory.offset(struct.getClass(), field), value);
     }
 
-    static void setLong(Object struct, String field, long value) {
+    private static void setLong(Object struct, String field, long value) {
         Memory.UNSAFE.putLong(struct, Memory.offset(struct.getClass(), field), value);
     }
 
-    @Intercept.Native(value = CALL + "exists0?", when = "readsSimulated")
-    public static boolean exists(long path) {
-        return mode(path) != 0;
-    }
-
-    @Intercept.Native(value = CALL + "access0?", when = "readsSimulated")
-    public static void access(long path, int bits) throws Exception {
-        Unix.run(() -> requireAccess(path, bits));
-    }
-
-    @Intercept.Native(value = CALL + "access0?", when = "readsSimulated")
+    @Intercept.Native(value = CALL + "access0", when = "readsSimulated")
     public static int accessError(long path, int bits) {
         return Unix.errorOf(() -> requireAccess(path, bits));
     }
@@ -168,12 +142,12 @@ public final class AttributeCalls {
         permitAt(NO_DIRECTORY, path, permissions, 0);
     }
 
-    @Intercept.Native(value = CALL + "fchmodat0?", when = "usesFiles")
+    @Intercept.Native(value = CALL + "fchmodat0", when = "usesFiles")
     public static void permitAt(int directory, long path, int permissions, int flags) throws Exception {
         Unix.run(() -> permit(at(directory, path, flags), permissions));
     }
 
-    @Intercept.Native(value = CALL + "fchmod|" + CALL + "fchmod0", when = "isSimulated")
+    @Intercept.Native(value = CALL + "fchmod0", when = "isSimulated")
     public static void permitOpen(int descriptor, int permissions) throws Exception {
         Unix.run(() -> permit(opened(descriptor), permissions));
     }
@@ -189,7 +163,7 @@ public final class AttributeCalls {
         Unix.run(() -> at(NO_DIRECTORY, path, NO_FOLLOW));
     }
 
-    @Intercept.Native(value = CALL + "fchown|" + CALL + "fchown0", when = "isSimulated")
+    @Intercept.Native(value = CALL + "fchown0", when = "isSimulated")
     public static void setOwnerOfOpen(int descriptor) throws Exception {
         Unix.run(() -> opened(descriptor));
     }
@@ -206,30 +180,15 @@ public final class AttributeCalls {
 
     // ---- times ----
 
-    @Intercept.Native(value = CALL + "utimensat0?", when = "usesFiles")
+    @Intercept.Native(value = CALL + "utimensat0", when = "usesFiles")
     public static void setTimesAt(int directory, long path, long accessedNanos, long modifiedNanos, int flags)
             throws Exception {
         Unix.run(() -> setTimes(at(directory, path, flags), accessedNanos, modifiedNanos));
     }
 
-    @Intercept.Native(value = CALL + "utimes0?", when = "usesFiles")
-    public static void setMicros(long path, long accessed, long modified) throws Exception {
-        setTimesAt(NO_DIRECTORY, path, nanos(accessed), nanos(modified), 0);
-    }
-
-    @Intercept.Native(value = CALL + "lutimes0?", when = "usesFiles")
-    public static void setMicrosOfLink(long path, long accessed, long modified) throws Exception {
-        setTimesAt(NO_DIRECTORY, path, nanos(accessed), nanos(modified), NO_FOLLOW);
-    }
-
-    @Intercept.Native(value = CALL + "futimens|" + CALL + "futimens0", when = "isSimulated")
+    @Intercept.Native(value = CALL + "futimens0", when = "isSimulated")
     public static void setTimesOfOpen(int descriptor, long accessedNanos, long modifiedNanos) throws Exception {
         Unix.run(() -> setTimes(opened(descriptor), accessedNanos, modifiedNanos));
-    }
-
-    @Intercept.Native(value = {CALL + "futimes?", CALL + "futimes0?"}, when = "isSimulated")
-    public static void setMicrosOfOpen(int descriptor, long accessed, long modified) throws Exception {
-        setTimesOfOpen(descriptor, nanos(accessed), nanos(modified));
     }
 
     /** Sets the selected times on macOS. Ignores the creation time, as the JDK does on Linux. */
@@ -253,10 +212,6 @@ public final class AttributeCalls {
         if ((selected & BSD_MODIFIED) != 0) {
             setTimes(at, at.inode().accessedNanos, modifiedNanos);
         }
-    }
-
-    private static long nanos(long micros) {
-        return TimeUnit.MICROSECONDS.toNanos(micros);
     }
 
     private static void setTimes(Location at, long accessedNanos, long modifiedNanos) {

@@ -6,7 +6,6 @@ import dev.heddle.jvm.files.NativeBytes;
 import dev.heddle.jvm.files.OpenFile;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
-import dev.heddle.jvm.rewriting.Memory;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,18 +22,14 @@ public final class ChannelCalls {
     /** The return value that tells the JDK to copy the bytes itself instead of using a kernel fast path. */
     static final int UNSUPPORTED_CASE = -6;
 
-    /** The names of the class that declares these methods, before and since Java 20. */
-    private static final String OLD = "sun.nio.ch.FileDispatcherImpl.";
-    private static final String NEW = "|sun.nio.ch.UnixFileDispatcherImpl.";
-
-    private static final String CHANNEL = "sun.nio.ch.FileChannelImpl.";
+    private static final String UNIX = "sun.nio.ch.UnixFileDispatcherImpl.";
+    /** The subclass that differs between Linux and macOS. */
+    private static final String PLATFORM = "sun.nio.ch.FileDispatcherImpl.";
     private static final String MAPPING = "java.nio.MappedMemoryUtils.";
 
     /** The mapping modes, indexed by their JDK constants. */
     private static final List<FileChannel.MapMode> MODES =
             List.of(FileChannel.MapMode.READ_ONLY, FileChannel.MapMode.READ_WRITE, FileChannel.MapMode.PRIVATE);
-
-    private static final long DESCRIPTOR = Memory.offset(Unix.type("sun.nio.ch.FileChannelImpl"), "fd");
 
     private ChannelCalls() {}
 
@@ -48,31 +43,31 @@ public final class ChannelCalls {
 
     // ---- reading and writing ----
 
-    @Intercept.Native(value = OLD + "read0" + NEW + "read0", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "read0", when = "isSimulated")
     public static int read(FileDescriptor from, long address, int length) throws IOException {
         return Unix.transfer(() -> Descriptors.read(Descriptors.number(from), NativeBytes.at(address, length)));
     }
 
-    @Intercept.Native(value = OLD + "pread0" + NEW + "pread0", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "pread0", when = "isSimulated")
     public static int readAt(FileDescriptor from, long address, int length, long position) throws IOException {
         return Descriptors.isDevice(Descriptors.number(from))
                 ? read(from, address, length)
                 : Unix.transfer(() -> file(from).read(position, NativeBytes.at(address, length)));
     }
 
-    @Intercept.Native(value = OLD + "write0" + NEW + "write0", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "write0", when = "isSimulated")
     public static int write(FileDescriptor to, long address, int length) throws IOException {
         return Unix.transfer(() -> Descriptors.write(Descriptors.number(to), NativeBytes.at(address, length)));
     }
 
-    @Intercept.Native(value = OLD + "pwrite0" + NEW + "pwrite0", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "pwrite0", when = "isSimulated")
     public static int writeAt(FileDescriptor to, long address, int length, long position) throws IOException {
         return Descriptors.isDevice(Descriptors.number(to))
                 ? length
                 : Unix.transfer(() -> file(to).write(position, NativeBytes.at(address, length)));
     }
 
-    @Intercept.Native(value = OLD + "readv0" + NEW + "readv0", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "readv0", when = "isSimulated")
     public static long scatter(FileDescriptor from, long vector, int count) throws IOException {
         long total = 0;
         for (ByteBuffer part : parts(vector, count)) {
@@ -81,7 +76,7 @@ public final class ChannelCalls {
         return total == 0 ? -1 : total;
     }
 
-    @Intercept.Native(value = OLD + "writev0" + NEW + "writev0", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "writev0", when = "isSimulated")
     public static long gather(FileDescriptor to, long vector, int count) throws IOException {
         List<ByteBuffer> parts = parts(vector, count);
         ByteBuffer all = ByteBuffer.allocate(parts.stream().mapToInt(ByteBuffer::remaining).sum());
@@ -99,12 +94,12 @@ public final class ChannelCalls {
         return parts;
     }
 
-    @Intercept.Native({CHANNEL + "transferTo0?", OLD + "transferTo0?", OLD + "transferFrom0?"})
+    @Intercept.Native({PLATFORM + "transferTo0", PLATFORM + "transferFrom0?"})
     public static long transferInKernel() {
         return UNSUPPORTED_CASE;
     }
 
-    @Intercept.Native(value = OLD + "force0" + NEW + "force0", when = "isSimulated")
+    @Intercept.Native(value = {UNIX + "force0", PLATFORM + "force0?"}, when = "isSimulated")
     public static int force(FileDescriptor descriptor) throws IOException {
         Unix.change(() -> file(descriptor).force());
         return 0;
@@ -117,7 +112,7 @@ public final class ChannelCalls {
      *
      * @param position negative to leave the position as it is
      */
-    @Intercept.Native(value = OLD + "seek0" + NEW + "seek0", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "seek0", when = "isSimulated")
     public static long seek(FileDescriptor descriptor, long position) throws IOException {
         OpenFile file = Unix.transfer(() -> file(descriptor));
         if (position >= 0) {
@@ -126,18 +121,18 @@ public final class ChannelCalls {
         return file.position;
     }
 
-    @Intercept.Native(value = OLD + "size0" + NEW + "size0", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "size0", when = "isSimulated")
     public static long size(FileDescriptor descriptor) throws IOException {
         return Unix.transfer(() -> file(descriptor).size());
     }
 
-    @Intercept.Native(value = OLD + "truncate0" + NEW + "truncate0", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "truncate0", when = "isSimulated")
     public static int resize(FileDescriptor descriptor, long size) throws IOException {
         Unix.change(() -> file(descriptor).resize(size));
         return 0;
     }
 
-    @Intercept.Native(value = "sun.nio.ch.UnixFileDispatcherImpl.isOther0?", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "isOther0", when = "isSimulated")
     public static boolean isDevice(FileDescriptor descriptor) {
         return Descriptors.isDevice(Descriptors.number(descriptor));
     }
@@ -146,19 +141,19 @@ public final class ChannelCalls {
      * Returns the alignment that direct I/O needs. Like other writes, direct writes are not durable until they are
      * forced.
      */
-    @Intercept.Native(value = OLD + "setDirect0" + NEW + "setDirect0", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "setDirect0", when = "isSimulated")
     public static int useDirectIo() {
         return 4096;
     }
 
     // ---- locks: a machine runs one process at a time, so only the JDK's check within a process can fail ----
 
-    @Intercept.Native(value = OLD + "lock0" + NEW + "lock0", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "lock0", when = "isSimulated")
     public static int lock() {
         return 0;
     }
 
-    @Intercept.Native(value = OLD + "release0" + NEW + "release0", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "release0", when = "isSimulated")
     public static void unlock() {
         // The JDK has removed the lock from its table.
     }
@@ -170,34 +165,15 @@ public final class ChannelCalls {
                 : real;
     }
 
-    public static boolean identifiesSimulated(Object first, Object second) {
-        return isSimulated((FileDescriptor) (first instanceof FileDescriptor ? first : second));
-    }
-
-    /** Fills in a lock table key. Newer JDKs pass the descriptor and an array instead of the key. */
-    @Intercept.Native(value = "sun.nio.ch.FileKey.init", when = "identifiesSimulated")
-    public static void identify(Object first, Object second) throws IOException {
-        FileDescriptor descriptor = (FileDescriptor) (first instanceof FileDescriptor ? first : second);
-        long inode = Unix.transfer(() -> file(descriptor).location().inode().number());
-        if (second instanceof long[] deviceAndInode) {
-            deviceAndInode[1] = inode;
-        } else {
-            AttributeCalls.setLong(first, "st_ino", inode);
-        }
+    /** Fills in a lock table key. */
+    @Intercept.Native(value = "sun.nio.ch.FileKey.init", when = "isSimulated")
+    public static void identify(FileDescriptor descriptor, long[] deviceAndInode) throws IOException {
+        deviceAndInode[1] = Unix.transfer(() -> file(descriptor).location().inode().number());
     }
 
     // ---- mapping ----
 
-    public static boolean hasSimulatedFile(Object channel) {
-        return isSimulated((FileDescriptor) Memory.UNSAFE.getReference(channel, DESCRIPTOR));
-    }
-
-    @Intercept.Native(value = CHANNEL + "map0?", when = "hasSimulatedFile")
-    public static long mapChannel(Object channel, int mode, long position, long length) throws IOException {
-        return map((FileDescriptor) Memory.UNSAFE.getReference(channel, DESCRIPTOR), mode, position, length);
-    }
-
-    @Intercept.Native(value = "sun.nio.ch.UnixFileDispatcherImpl.map0?", when = "isSimulated")
+    @Intercept.Native(value = UNIX + "map0", when = "isSimulated")
     public static long map(FileDescriptor descriptor, int mode, long position, long length) throws IOException {
         return Unix.transfer(() -> file(descriptor).map(position, length, MODES.get(mode)));
     }
@@ -207,7 +183,7 @@ public final class ChannelCalls {
     }
 
     /** Leaves the memory allocated, because it belongs to the file until the execution ends. */
-    @Intercept.Native(value = CHANNEL + "unmap0" + NEW + "unmap0", when = "beginsMapping")
+    @Intercept.Native(value = UNIX + "unmap0", when = "beginsMapping")
     public static int unmap() {
         return 0;
     }

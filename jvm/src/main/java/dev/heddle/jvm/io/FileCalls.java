@@ -47,7 +47,7 @@ public final class FileCalls {
 
     private static String path(File file) {
         String path = (String) Memory.UNSAFE.getReference(file, PATH);
-        return path.isEmpty() && Runtime.version().feature() >= 25 ? "." : path;
+        return path.isEmpty() ? "." : path;
     }
 
     private static Location locate(File file, boolean follow) throws ErrnoException {

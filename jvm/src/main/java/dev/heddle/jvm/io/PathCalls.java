@@ -122,18 +122,18 @@ public final class PathCalls {
 
     // ---- copying ----
 
-    @Intercept.Native(value = CALL + "read0?", when = "isSimulated")
+    @Intercept.Native(value = CALL + "read0", when = "isSimulated")
     public static int read(int descriptor, long address, int length) throws Exception {
         return Math.max(0, Unix.ask(() -> Descriptors.read(descriptor, NativeBytes.at(address, length))));
     }
 
-    @Intercept.Native(value = CALL + "write0?", when = "isSimulated")
+    @Intercept.Native(value = CALL + "write0", when = "isSimulated")
     public static int write(int descriptor, long address, int length) throws Exception {
         return Unix.ask(() -> Descriptors.write(descriptor, NativeBytes.at(address, length)));
     }
 
     /** Makes the JDK copy through {@link #copy}. */
-    @Intercept.Body(value = {"sun.nio.fs.LinuxFileSystem.directCopy?", "sun.nio.fs.BsdFileSystem.directCopy?"},
+    @Intercept.Body(value = "sun.nio.fs.LinuxFileSystem.directCopy|sun.nio.fs.BsdFileSystem.directCopy",
             when = "usesFiles")
     public static int copyInKernel() {
         return ChannelCalls.UNSUPPORTED_CASE;
@@ -144,8 +144,7 @@ public final class PathCalls {
      *
      * @param source may be the real descriptor of a jar
      */
-    @Intercept.Native(value = {"sun.nio.fs.UnixCopyFile.transfer?", "sun.nio.fs.UnixFileSystem.bufferedCopy0?"},
-            when = "isSimulated")
+    @Intercept.Native(value = "sun.nio.fs.UnixFileSystem.bufferedCopy0", when = "isSimulated")
     public static void copy(int target, int source) throws Exception {
         FileDescriptor descriptor = new FileDescriptor();
         Descriptors.assign(descriptor, source);
@@ -253,7 +252,7 @@ public final class PathCalls {
         return -descriptor;
     }
 
-    @Intercept.Native(value = CALL + "readdir|" + CALL + "readdir0", when = "isListing")
+    @Intercept.Native(value = CALL + "readdir0", when = "isListing")
     public static byte[] nextName(long listing) throws Exception {
         return Unix.ask(() -> Unix.bytes(Descriptors.file((int) -listing).nextName()));
     }

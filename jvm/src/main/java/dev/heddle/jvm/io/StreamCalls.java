@@ -140,7 +140,7 @@ public final class StreamCalls {
         return read(stream, one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
     }
 
-    @Intercept.Native(value = {IN + "readBytes", RANDOM + "readBytes|" + RANDOM + "readBytes0"}, when = "isSimulated")
+    @Intercept.Native(value = {IN + "readBytes", RANDOM + "readBytes0"}, when = "isSimulated")
     public static int read(Object stream, byte[] bytes, int offset, int length) throws IOException {
         ByteBuffer into = ByteBuffer.wrap(bytes, offset, length);
         return length == 0 ? 0 : Unix.transfer(() -> Descriptors.read(number(stream), into));
@@ -151,8 +151,7 @@ public final class StreamCalls {
         write(stream, new byte[] {(byte) oneByte}, 0, 1);
     }
 
-    @Intercept.Native(value = {OUT + "writeBytes", RANDOM + "writeBytes|" + RANDOM + "writeBytes0"},
-            when = "isSimulated")
+    @Intercept.Native(value = {OUT + "writeBytes", RANDOM + "writeBytes0"}, when = "isSimulated")
     public static void write(Object stream, byte[] bytes, int offset, int length) throws IOException {
         ByteBuffer from = ByteBuffer.wrap(bytes, offset, length);
         if (length > 0) {
@@ -186,13 +185,13 @@ public final class StreamCalls {
         return descriptor(stream);
     }
 
-    @Intercept.Native(value = IN + "position0?", when = "isSimulated")
+    @Intercept.Native(value = IN + "position0", when = "isSimulated")
     @Intercept.Body(value = RANDOM + "getFilePointer", when = "isSimulated")
     public static long position(Object stream) throws Throwable {
         return isSimulated(stream) ? file(stream).position : (long) REAL_SEEK.invokeExact(real(stream), -1L);
     }
 
-    @Intercept.Native(value = IN + "length0?", when = "isSimulated")
+    @Intercept.Native(value = IN + "length0", when = "isSimulated")
     @Intercept.Body(value = RANDOM + "length", when = "isSimulated")
     public static long length(Object stream) throws Throwable {
         return isSimulated(stream) ? file(stream).size() : (long) REAL_SIZE.invokeExact(real(stream));
@@ -222,7 +221,7 @@ public final class StreamCalls {
         return bytes;
     }
 
-    @Intercept.Native(value = {IN + "available0", "sun.nio.ch.UnixFileDispatcherImpl.available0?"},
+    @Intercept.Native(value = {IN + "available0", "sun.nio.ch.UnixFileDispatcherImpl.available0"},
             when = "isSimulated")
     public static int available(Object stream) throws IOException {
         return Descriptors.isDevice(number(stream))
@@ -230,7 +229,7 @@ public final class StreamCalls {
                 : (int) Math.max(0, Math.min(Integer.MAX_VALUE, file(stream).size() - file(stream).position));
     }
 
-    @Intercept.Native(value = IN + "isRegularFile0?", when = "isSimulated")
+    @Intercept.Native(value = IN + "isRegularFile0", when = "isSimulated")
     public static boolean isRegularFile(Object stream) {
         return !Descriptors.isDevice(number(stream));
     }

@@ -55,7 +55,7 @@ public final class ReflectiveAccess {
     /**
      * Returns the accessor through which a {@link Field} reads and writes, after it has checked the caller's access.
      */
-    @Intercept.Body(value = {FIELD + "getFieldAccessor", FIELD + "getOverrideFieldAccessor?"}, when = "isVariable")
+    @Intercept.Body(value = {FIELD + "getFieldAccessor", FIELD + "getOverrideFieldAccessor"}, when = "isVariable")
     public static Object accessor(Field field) {
         return Unsimulated.call(() -> Proxy.newProxyInstance(ReflectiveAccess.class.getClassLoader(),
                 new Class<?>[] {Class.forName(Object.class.getModule(), "jdk.internal.reflect.FieldAccessor")},
@@ -170,12 +170,7 @@ public final class ReflectiveAccess {
         if (cell == null) {
             return real;
         }
-        // This JDK method became public as part of MethodHandles in Java 22.
-        Method insert = Class.forName("java.lang.invoke.VarHandles")
-                .getDeclaredMethod("insertCoordinates", VarHandle.class, int.class, Object[].class);
-        insert.setAccessible(true);
-        return (VarHandle) insert
-                .invoke(null, MethodHandles.arrayElementVarHandle(cell.getClass()), 0, new Object[] {cell, 0});
+        return MethodHandles.insertCoordinates(MethodHandles.arrayElementVarHandle(cell.getClass()), 0, cell, 0);
     }
 
     @Intercept.Call(value = "sun.misc.Unsafe.staticFieldBase", by = Intercept.Callers.CODE_UNDER_TEST)

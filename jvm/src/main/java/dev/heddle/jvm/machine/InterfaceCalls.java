@@ -68,7 +68,7 @@ public final class InterfaceCalls {
         return find(one -> one.inetAddresses().anyMatch(address::equals));
     }
 
-    @Intercept.Native(INTERFACE + "boundInetAddress0?")
+    @Intercept.Native(INTERFACE + "boundInetAddress0")
     public static boolean isOwn(InetAddress address) {
         return byAddress(address) != null;
     }

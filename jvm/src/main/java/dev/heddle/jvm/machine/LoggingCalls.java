@@ -89,12 +89,12 @@ public final class LoggingCalls {
         CollectorCalls.beforeReference(logger);
     }
 
-    @Intercept.Read("java.util.logging.FileHandler.locks?")
+    @Intercept.Read("java.util.logging.FileHandler.locks")
     public static Object lockedFiles(Object real) {
         return SettingCalls.own("locked log files", real, HashSet::new);
     }
 
-    @Intercept.Read("java.util.logging.LogRecord.globalSequenceNumber?")
+    @Intercept.Read("java.util.logging.LogRecord.globalSequenceNumber")
     public static Object sequenceNumber(Object real) {
         return SettingCalls.own("log records", real, AtomicLong::new);
     }

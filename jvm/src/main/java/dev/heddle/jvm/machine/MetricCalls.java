@@ -74,24 +74,24 @@ public final class MetricCalls {
         return Optional.empty();
     }
 
-    @Intercept.Body(RUNTIME + "getName?")
+    @Intercept.Body(RUNTIME + "getName")
     public static String runtimeName() {
         return pid() + "@" + SocketCalls.localHost().getHostName();
     }
 
-    @Intercept.Body(RUNTIME + "getStartTime?")
+    @Intercept.Body(RUNTIME + "getStartTime")
     public static long startMillis() {
         return TimeUnit.NANOSECONDS.toMillis(process().machine().wallNanos()) - uptimeMillis();
     }
 
-    @Intercept.Body(RUNTIME + "getUptime?")
+    @Intercept.Body(RUNTIME + "getUptime")
     public static long uptimeMillis() {
         return TimeUnit.NANOSECONDS.toMillis(process().uptimeNanos());
     }
 
     /** Reports no JVM options, collectors or memory pools, because they depend on how Heddle's own JVM was started. */
-    @Intercept.Body({RUNTIME + "getInputArguments?", FACTORY + "getGarbageCollectorMXBeans?",
-        FACTORY + "getMemoryPoolMXBeans?", FACTORY + "getMemoryManagerMXBeans?"})
+    @Intercept.Body({RUNTIME + "getInputArguments", FACTORY + "getGarbageCollectorMXBeans",
+        FACTORY + "getMemoryPoolMXBeans", FACTORY + "getMemoryManagerMXBeans"})
     public static Object none() {
         return List.of();
     }
@@ -113,65 +113,65 @@ public final class MetricCalls {
         return Instructions.isSimulated() ? HEAP_BYTES - USED_BYTES : runtime.freeMemory();
     }
 
-    @Intercept.Body({"sun.management.MemoryImpl.getHeapMemoryUsage?",
-        "sun.management.MemoryImpl.getNonHeapMemoryUsage?"})
+    @Intercept.Body({"sun.management.MemoryImpl.getHeapMemoryUsage",
+        "sun.management.MemoryImpl.getNonHeapMemoryUsage"})
     public static Object memoryUsage() {
         return new MemoryUsage(USED_BYTES, USED_BYTES, HEAP_BYTES, MAX_HEAP_BYTES);
     }
 
-    @Intercept.Body(SYSTEM + "getTotalMemorySize?")
+    @Intercept.Body(SYSTEM + "getTotalMemorySize")
     public static long machineBytes() {
         return MACHINE_BYTES;
     }
 
-    @Intercept.Body({SYSTEM + "getFreeMemorySize?", SYSTEM + "getCommittedVirtualMemorySize?"})
+    @Intercept.Body({SYSTEM + "getFreeMemorySize", SYSTEM + "getCommittedVirtualMemorySize"})
     public static long halfOfMachineBytes() {
         return MACHINE_BYTES / 2;
     }
 
     // ---- processors ----
 
-    @Intercept.Body("sun.management.BaseOperatingSystemImpl.getAvailableProcessors?")
+    @Intercept.Body("sun.management.BaseOperatingSystemImpl.getAvailableProcessors")
     public static int processors() {
         return SimulatedMachine.PROCESSORS;
     }
 
     /** Returns the fraction of time that the processors are busy: between 5% and 30%, depending on the machine. */
-    @Intercept.Body({SYSTEM + "getCpuLoad?", SYSTEM + "getProcessCpuLoad?"})
+    @Intercept.Body({SYSTEM + "getCpuLoad", SYSTEM + "getProcessCpuLoad"})
     public static double cpuLoad() {
         return (5 + Math.floorMod(process().machine().seed(), 26)) / 100.0;
     }
 
-    @Intercept.Body("sun.management.BaseOperatingSystemImpl.getSystemLoadAverage?")
+    @Intercept.Body("sun.management.BaseOperatingSystemImpl.getSystemLoadAverage")
     public static double loadAverage() {
         return cpuLoad() * processors();
     }
 
-    @Intercept.Body({SYSTEM + "getProcessCpuTime?", THREADS + "getCurrentThreadCpuTime?",
-        THREADS + "getCurrentThreadUserTime?"})
+    @Intercept.Body({SYSTEM + "getProcessCpuTime", THREADS + "getCurrentThreadCpuTime",
+        THREADS + "getCurrentThreadUserTime"})
     public static long cpuNanos() {
         return (long) (process().uptimeNanos() * cpuLoad());
     }
 
     // ---- counts ----
 
-    @Intercept.Body(CLASSES + "getLoadedClassCount?")
+    @Intercept.Body(CLASSES + "getLoadedClassCount")
     public static int count() {
         return 1;
     }
 
-    @Intercept.Body({CLASSES + "getTotalLoadedClassCount?", SYSTEM + "getOpenFileDescriptorCount?"})
+    @Intercept.Body({CLASSES + "getTotalLoadedClassCount", SYSTEM + "getOpenFileDescriptorCount"})
     public static long total() {
         return count();
     }
 
-    @Intercept.Body({SYSTEM + "getTotalSwapSpaceSize?", SYSTEM + "getFreeSwapSpaceSize?",
-        CLASSES + "getUnloadedClassCount?", "sun.management.CompilationImpl.getTotalCompilationTime?"})
+    @Intercept.Body({SYSTEM + "getTotalSwapSpaceSize", SYSTEM + "getFreeSwapSpaceSize",
+        CLASSES + "getUnloadedClassCount", "sun.management.CompilationImpl.getTotalCompilationTime"})
     public static long zero() {
         return 0;
     }
 
-    @Intercept.Body(SYSTEM + "getMaxFileDescriptorCount?")
+    @Intercept.Body(SYSTEM + "getMaxFileDescriptorCount")
     public static long maxOpenFiles() {
         return 1 << 20;
     }

@@ -80,13 +80,13 @@ public final class OutsideCalls {
     /**
      * Blocks the entry points through which the JDK runs native code, or reaches the desktop, a device or another JVM.
      */
-    @Intercept.BeforeBody({"jdk.internal.foreign.abi.AbstractLinker.downcallHandle?",
-        "jdk.internal.foreign.SystemLookup.getInstance?",
-        "jdk.jfr.FlightRecorder.getFlightRecorder?", "java.util.prefs.Preferences.userRoot?",
-        "java.util.prefs.Preferences.systemRoot?", "java.awt.Toolkit.getDefaultToolkit?",
-        "javax.sound.sampled.AudioSystem.getProviders?", "javax.smartcardio.TerminalFactory.terminals?",
-        "sun.security.pkcs11.SunPKCS11.configure?", "sun.security.jgss.wrapper.NativeGSSFactory.getNameElement?",
-        "sun.security.jgss.wrapper.NativeGSSFactory.getCredentialElement?"})
+    @Intercept.BeforeBody({"jdk.internal.foreign.abi.AbstractLinker.downcallHandle",
+        "jdk.internal.foreign.SystemLookup.getInstance",
+        "jdk.jfr.FlightRecorder.getFlightRecorder", "java.util.prefs.Preferences.userRoot",
+        "java.util.prefs.Preferences.systemRoot", "java.awt.Toolkit.getDefaultToolkit",
+        "javax.sound.sampled.AudioSystem.getProviders", "javax.smartcardio.TerminalFactory.terminals",
+        "sun.security.pkcs11.SunPKCS11.configure", "sun.security.jgss.wrapper.NativeGSSFactory.getNameElement",
+        "sun.security.jgss.wrapper.NativeGSSFactory.getCredentialElement"})
     @Intercept.BeforeCall(by = Intercept.Callers.CODE_UNDER_TEST, value = {"com.sun.tools.attach.VirtualMachine.attach",
         "com.sun.tools.attach.VirtualMachine.list", "com.sun.nio.sctp.SctpChannel.open",
         "com.sun.nio.sctp.SctpMultiChannel.open", "com.sun.nio.sctp.SctpServerChannel.open"})
@@ -99,7 +99,7 @@ public final class OutsideCalls {
     }
 
     /** Blocks RMI, because all processes would share its threads, connections and object table. */
-    @Intercept.BeforeBody({"sun.rmi.transport.LiveRef.exportObject?", "sun.rmi.transport.LiveRef.getChannel?"})
+    @Intercept.BeforeBody({"sun.rmi.transport.LiveRef.exportObject", "sun.rmi.transport.LiveRef.getChannel"})
     public static void beforeRemoteObject() throws IOException {
         if (ThreadCalls.runsNode()) {
             throw new RemoteException(Denials.deny("used RMI", "disable remote JMX and other uses of RMI"));
@@ -174,8 +174,8 @@ public final class OutsideCalls {
                 : SimulatedProcess.of(carrier).shutdownHooks();
     }
 
-    @Intercept.BeforeBody({"java.lang.System.setSecurityManager", "java.security.Policy.setPolicy?",
-        "java.lang.Thread.stop?", "java.lang.Thread.suspend?"})
+    @Intercept.BeforeBody({"java.lang.System.setSecurityManager", "java.security.Policy.setPolicy",
+        "java.lang.Thread.stop"})
     public static void beforeChangeOfJvm() {
         if (Instructions.isSimulated()) {
             throw Carrier.refusal("changed the JVM's security settings or forcibly stopped threads",

@@ -58,9 +58,8 @@ public final class SettingCalls {
         "java.net.CookieHandler.cookieHandler", "java.net.ProxySelector.theProxySelector",
         "java.net.ResponseCache.theResponseCache", "java.net.URL.factory", "java.net.URLConnection.factory",
         "java.net.URLConnection.fileNameMap", "java.sql.DriverManager.logWriter", "java.sql.DriverManager.logStream",
-        "javax.naming.spi.NamingManager.initctx_factory_builder?",
-        "javax.naming.spi.NamingManager.object_factory_builder?",
-        "com.sun.naming.internal.NamingManagerHelper.object_factory_builder?",
+        "javax.naming.spi.NamingManager.initctx_factory_builder",
+        "com.sun.naming.internal.NamingManagerHelper.object_factory_builder",
         "javax.net.ssl.HttpsURLConnection.defaultHostnameVerifier",
         "javax.net.ssl.HttpsURLConnection.defaultSSLSocketFactory", "javax.net.ssl.SSLContext.defaultContext",
         "javax.security.auth.login.Configuration.configuration", "sun.security.jca.Providers.providerList"})

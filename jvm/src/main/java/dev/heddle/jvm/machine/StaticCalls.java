@@ -121,7 +121,7 @@ public final class StaticCalls {
         return server;
     }
 
-    @Intercept.Body("java.lang.Thread.nextThreadNum|java.lang.Thread$ThreadNumbering.next")
+    @Intercept.Body("java.lang.Thread$ThreadNumbering.next")
     public static int threadNumber() {
         return state().next("Thread");
     }
@@ -164,8 +164,8 @@ public final class StaticCalls {
         }
     }
 
-    @Intercept.BeforeCall(value = {"java.lang.invoke.MethodHandles$Lookup.ensureInitialized",
-        "sun.misc.Unsafe.ensureClassInitialized"}, by = Intercept.Callers.CODE_UNDER_TEST)
+    @Intercept.BeforeCall(value = "java.lang.invoke.MethodHandles$Lookup.ensureInitialized",
+            by = Intercept.Callers.CODE_UNDER_TEST)
     public static void beforeInitializing(Object receiver, Class<?> type) {
         if (type != null) {
             Instructions.useStatics(type);

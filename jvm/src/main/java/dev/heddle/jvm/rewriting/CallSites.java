@@ -34,7 +34,7 @@ final class CallSites implements Opcodes {
         this.calls = calls;
     }
 
-    /** Returns the {@linkplain Interception#required declarations} that have matched so far. */
+    /** Returns the {@linkplain Interception#declaration declarations} that have matched so far. */
     Set<String> matched() {
         return matched;
     }
@@ -160,7 +160,7 @@ final class CallSites implements Opcodes {
 
     void recordMatch(Interception interception) {
         if (interception.required() != null) {
-            matched.add(interception.required());
+            matched.add(interception.declaration());
         }
     }
 

@@ -7,10 +7,12 @@ import java.lang.annotation.RetentionPolicy;
  * Annotations that make a public static method intercept a JDK member. An interception needs no other
  * declaration.
  *
- * <p>A member is named like {@code java.lang.Thread.sleep}. If its name differs between JDKs, the names are separated
- * by {@code |}. A trailing {@code ?} marks a member that some JDKs lack. The intercepting method takes the
- * receiver, if there is one, and then the arguments. It may declare any reference type as {@code Object}. If several
- * methods match a member, the method with the most parameters intercepts it.
+ * <p>A member is named like {@code java.lang.Thread.sleep}. If its name differs between Linux and macOS, the names are
+ * separated by {@code |}. A trailing {@code ?} marks a member that only one of these systems has. Any other
+ * interception inside the JDK must match, or Heddle does not start.
+ *
+ * <p>The intercepting method takes the receiver, if there is one, and then the arguments. It may declare any reference
+ * type as {@code Object}. If several methods match a member, the method with the most parameters intercepts it.
  */
 public final class Intercept {
     private Intercept() {}

@@ -11,11 +11,12 @@ import org.objectweb.asm.Type;
  *
  * @param owner the internal name of the member's class
  * @param guard the method that decides whether a body or call is replaced, or that assigns a field, or null
- * @param required the declaration that must match in every JDK, or null
+ * @param required the member as it is declared, if it must match at startup, or null
+ * @param declaration the handler and the declared member, which its names on Linux and macOS share
  */
 record Interception(
         Kind kind, String owner, String name, Method handler, Method guard, Intercept.Callers callers,
-        String required) {
+        String required, String declaration) {
     enum Kind {
         CALL, BEFORE_CALL, BODY, BEFORE_BODY, NATIVE, FIELD, READ
     }
@@ -57,10 +58,11 @@ record Interception(
             Intercept.Callers callers) {
         for (String member : members) {
             String required = callers == Intercept.Callers.JDK && !member.endsWith("?") ? member : null;
+            String declaration = handler + " " + member;
             for (String name : member.replace("?", "").split("\\|")) {
                 int dot = name.lastIndexOf('.');
                 found.add(new Interception(kind, name.substring(0, dot).replace('.', '/'), name.substring(dot + 1),
-                        handler, guard, callers, required));
+                        handler, guard, callers, required, declaration));
             }
         }
     }

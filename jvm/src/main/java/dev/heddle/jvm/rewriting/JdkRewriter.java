@@ -57,8 +57,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
      * their nested classes.
      */
     private static final Set<String> CALLERS_OF_OTHER_NATIVES = Set.of(
-            "java/io/File", "sun/nio/fs/UnixCopyFile", "sun/nio/fs/UnixDirectoryStream",
-            "sun/nio/fs/UnixException",
+            "java/io/File", "sun/nio/fs/UnixDirectoryStream", "sun/nio/fs/UnixException",
             "sun/nio/fs/UnixFileAttributeViews", "sun/nio/fs/UnixFileAttributes", "sun/nio/fs/UnixFileSystem",
             "sun/nio/fs/UnixFileSystemProvider", "sun/nio/fs/UnixSecureDirectoryStream",
             "sun/nio/fs/UnixUserDefinedFileAttributeView", "sun/nio/fs/UnixUserPrincipals");
@@ -170,7 +169,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         }
         requireAllRewritten();
         for (Interception interception : handlers.all()) {
-            if (interception.required() != null && !callSites.matched().contains(interception.required())) {
+            if (interception.required() != null && !callSites.matched().contains(interception.declaration())) {
                 throw lacks(interception.required().replace("|", " or "));
             }
         }
@@ -233,10 +232,10 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     /** Returns the exception for a member that Heddle needs and this JDK does not have. */
     public static IllegalStateException lacks(String member) {
         return new IllegalStateException("Heddle does not support Java " + Runtime.version() + ", which has no "
-                + member + "; use an older JDK (17 or later)");
+                + member + "; use JDK 25");
     }
 
-    /** Loads a JDK class, if this version has it, so that a missing member is noticed immediately. */
+    /** Loads a JDK class, if this platform has it, so that a missing member is noticed immediately. */
     private static void load(String name) {
         try {
             Class.forName(name.replace('/', '.'), false, ClassLoader.getPlatformClassLoader());

@@ -53,7 +53,7 @@ public final class ApplicationThreads {
 
     /** Registers a new thread. The real thread starts only when the engine chooses it. */
     void start(Thread real) {
-        // From JDK 19 on, a thread that inherits no thread-locals gets the real system loader, which is Heddle's.
+        // A thread that inherits no thread-locals gets the real system loader, which is Heddle's.
         if (real.getContextClassLoader() == Unsimulated.call(ClassLoader::getSystemClassLoader)) {
             real.setContextClassLoader(process.loader);
         }
@@ -114,7 +114,6 @@ public final class ApplicationThreads {
         runtime.locks.ended(thread);
         thread.carrier.running = null;
         thread.carrier.runtime = null;
-        thread.real.leaveGroup();
         runtime.world.threads().leave();
     }
 
@@ -122,9 +121,6 @@ public final class ApplicationThreads {
     void clear() {
         for (SimulatedThread thread : started) {
             Carrier.remove(thread.carrier);
-            if (thread.state == State.NEW) {
-                RealThread.removeUnstarted(thread.carrier.thread);
-            }
         }
         started.clear();
     }

@@ -1,6 +1,7 @@
 package dev.heddle.jvm.thread;
 
 import dev.heddle.harness.world.thread.ExecutionThreads;
+import dev.heddle.jvm.rewriting.JdkRewriter;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.stack.StackBottom;
 import java.lang.reflect.InvocationTargetException;
@@ -15,13 +16,7 @@ final class RealThread implements ExecutionThreads.Waiter {
     private static final long LOCALS_OFFSET = Memory.offset(Thread.class, "threadLocals");
     private static final long INHERITABLE_OFFSET = Memory.offset(Thread.class, "inheritableThreadLocals");
     private static final long INTERRUPTED_OFFSET = Memory.offset(Thread.class, "interrupted");
-    private static final Method START_METHOD = method(Thread.class, "start0");
-    private static final Method START_FAILED_METHOD = method(ThreadGroup.class, "threadStartFailed", Thread.class);
-    private static final Method TERMINATED_METHOD = method(ThreadGroup.class, "threadTerminated", Thread.class);
-    /** False from Java 19 on. Groups then keep no list of their threads, and lack the methods that remove one. */
-    private static final boolean GROUPS_TRACK_THREADS = TERMINATED_METHOD != null;
-    private static final long GROUP_OFFSET = GROUPS_TRACK_THREADS ? Memory.offset(Thread.class, "group") : 0;
-
+    private static final Method START_METHOD = startMethod();
     private static final long OWNER_OFFSET = Memory.offset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
     /**
      * A placeholder owner for locks held by idle workers. The next worker on the same real thread must not own them.
@@ -45,14 +40,13 @@ final class RealThread implements ExecutionThreads.Waiter {
         this.simulated = simulated;
     }
 
-    /** Returns a private method, or null if this JDK lacks it. */
-    private static Method method(Class<?> type, String name, Class<?>... parameters) {
+    private static Method startMethod() {
         try {
-            Method method = type.getDeclaredMethod(name, parameters);
+            Method method = Thread.class.getDeclaredMethod("start0");
             method.setAccessible(true);
             return method;
         } catch (NoSuchMethodException absent) {
-            return null;
+            throw JdkRewriter.lacks("java.lang.Thread.start0");
         }
     }
 
@@ -228,36 +222,10 @@ final class RealThread implements ExecutionThreads.Waiter {
         }
     }
 
-    /**
-     * Removes a terminating thread from its group. The JDK would do that only once the next thread is already running.
-     * If a suspended thread holds the group's lock, the JDK's own removal has to wait for that lock.
-     */
-    void leaveGroup() {
-        if (!GROUPS_TRACK_THREADS) {
-            return;
-        }
-        ThreadGroup group = thread().getThreadGroup();
-        if (group != null && simulated.process.runtime.locks.holder(group) == null) {
-            invoke(TERMINATED_METHOD, group, thread());
-            UNSAFE.putReference(thread(), GROUP_OFFSET, null);
-        }
-    }
-
     /** Does the part of {@link Thread#start} that creates the operating system thread. */
     static void start(Thread thread) {
-        invoke(START_METHOD, thread);
-    }
-
-    /** Removes a thread that was never actually started from its group, which would keep it forever. */
-    static void removeUnstarted(Thread thread) {
-        if (GROUPS_TRACK_THREADS) {
-            invoke(START_FAILED_METHOD, thread.getThreadGroup(), thread);
-        }
-    }
-
-    private static void invoke(Method method, Object receiver, Object... arguments) {
         try {
-            method.invoke(receiver, arguments);
+            START_METHOD.invoke(thread);
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof Error error) {
                 throw error;

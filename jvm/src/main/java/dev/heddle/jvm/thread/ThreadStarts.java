@@ -24,19 +24,18 @@ public final class ThreadStarts {
             throw new IllegalThreadStateException();
         }
         if (carrier.running == null) {
-            startByObserver(carrier, thread);
+            startByObserver(carrier);
         } else {
             startInProcess(carrier, thread);
         }
     }
 
-    private static void startByObserver(Carrier carrier, Thread thread) {
+    private static void startByObserver(Carrier carrier) {
         if (carrier.initializer() == null) {
             throw Carrier.refusal("started a thread", "start it from code that runs on a node");
         }
         // Each process that uses the class initializes it again, and starts its own thread.
         carrier.dependsOnProcess();
-        RealThread.removeUnstarted(thread);
     }
 
     private static void startInProcess(Carrier carrier, Thread thread) {

@@ -26,14 +26,13 @@ public enum JvmFlags {
     LONG_RUN("-XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5");
 
     private static final List<String> COMMON = List.of(
-            // Newer JDKs warn about Unsafe and about agents, and older ones do not know the flags that allow them.
-            "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
-            "-XX:+EnableDynamicAgentLoading",
+            // Without these, the JVM warns about Unsafe and about agents.
+            "--sun-misc-unsafe-memory-access=allow", "-XX:+EnableDynamicAgentLoading",
             // Failure signatures need stack traces.
             "-XX:-OmitStackTraceInFastThrow",
             // The JVM's log would go to standard output.
             "-Xlog:disable",
-            "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=256m", "-XX:ReservedCodeCacheSize=240m",
+            "-XX:MetaspaceSize=256m", "-XX:ReservedCodeCacheSize=240m",
             // A service loads tens of thousands of classes, and the symbol table grows only when lookups are slow.
             "-XX:+UnlockExperimentalVMOptions", "-XX:SymbolTableSize=524288",
             // The quick compiler takes a quarter of the startup time. With less inlining, it needs 40% less.
@@ -174,6 +173,10 @@ public enum JvmFlags {
             given.add(String.valueOf(environment.get(variable)));
         }
         List<String> flags = new ArrayList<>(COMMON);
+        // The JVMs of other systems reject this flag.
+        if (System.getProperty("os.name").equals("Linux")) {
+            flags.add("-XX:+UseTransparentHugePages");
+        }
         flags.addAll(compiler());
         // A JVM with two collectors does not start.
         if (!COLLECTOR.matcher(String.join(" ", given)).find()) {

@@ -54,7 +54,7 @@ final class CommandTree implements Runnable {
     }
 
     /** Runs a command line, and returns its exit code. */
-    @SuppressWarnings("DefaultCharset") // It is the terminal's; newer JDKs take it from the stream.
+    @SuppressWarnings("DefaultCharset") // A writer takes the terminal's charset from its stream.
     static int execute(Environment environment, Output output, String... arguments) {
         CommandLine root = new CommandLine(new CommandTree(environment, output));
         String name = arguments.length > 0 ? arguments[0] : "";

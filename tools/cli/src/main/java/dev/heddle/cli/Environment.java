@@ -124,19 +124,9 @@ record Environment(
     }
 
     /** Returns true if the output of this process goes to a terminal. */
-    @SuppressWarnings("SystemConsoleNull") // Before JDK 22, null means that there is no terminal.
+    @SuppressWarnings("SystemConsoleNull") // The default provider has no console without a terminal.
     static boolean hasTerminal() {
         Console console = System.console();
-        if (console == null) {
-            return false;
-        }
-        try {
-            // Since JDK 22 there may be a console without a terminal.
-            return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (NoSuchMethodException beforeJdk22) {
-            return true;
-        } catch (ReflectiveOperationException e) {
-            return false;
-        }
+        return console != null && console.isTerminal();
     }
 }

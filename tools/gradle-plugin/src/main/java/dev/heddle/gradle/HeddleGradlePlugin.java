@@ -26,7 +26,7 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
     static final String TASK = "heddleTest";
 
     private static final ResourceBundle VERSIONS = ResourceBundle.getBundle("dev.heddle.gradle.versions");
-    private static final int OLDEST_JAVA = 17;
+    private static final int OLDEST_JAVA = 25;
 
     /** Called by Gradle. */
     public HeddleGradlePlugin() {}
@@ -110,7 +110,7 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
             int java = ((Test) running).getJavaLauncher().get().getMetadata().getLanguageVersion().asInt();
             if (java < OLDEST_JAVA) {
                 throw new GradleException("Heddle requires Java " + OLDEST_JAVA
-                        + " or newer, but the tests run on Java " + java + "; set the javaLauncher of heddleTest");
+                        + ", but the tests run on Java " + java + "; set the javaLauncher of heddleTest");
             }
         });
     }

@@ -149,7 +149,7 @@ record TestRunner(Plugin plugin, String version, String goal, String id) {
             throw new MojoExecutionException(name() + " could not list its tests: "
                     + Objects.toString(e.getMessage(), "").lines().filter(line -> !line.startsWith("\tat "))
                             .collect(Collectors.joining(System.lineSeparator()))
-                    + "; check that the tests run without Heddle, and on Java 17 or newer",
+                    + "; check that the tests run without Heddle, and on Java 25",
                     e);
         }
         return Files.exists(result) ? Optional.of(TestLaunch.read(result)) : Optional.empty();
