@@ -649,6 +649,8 @@
                       -Xep:EnumOrdinal:OFF
                       <!-- The futures are those of callbacks, which report their own results. -->
                       -Xep:FutureReturnValueIgnored:OFF
+                      <!-- A pattern switch is slower in a hot loop, and would be linked on a simulated thread. -->
+                      -Xep:IfChainToSwitch:OFF
                       <!-- A long SQL statement reads better as a named constant. -->
                       -Xep:InlineFormatString:OFF
                       <!-- Heddle intercepts methods that take a Date. -->

@@ -40,6 +40,7 @@ import org.objectweb.asm.Opcodes;
 
 /** Code that would reach beyond the simulation is refused, with its place. */
 @ExtendWith(Rewritten.class)
+@SuppressWarnings("restricted")
 class RefusalTest {
     private static final String SOCKET =
             "opened an unsupported socket (asynchronous, or neither TCP nor UDP), which Heddle does not simulate";

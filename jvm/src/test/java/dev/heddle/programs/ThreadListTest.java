@@ -74,7 +74,7 @@ class ThreadListTest {
         assertEachNotes("[3, 1, 3, 4] [main RUNNABLE, sleeper TIMED_WAITING, new RUNNABLE]", () -> {
             ThreadMXBean bean = ManagementFactory.getThreadMXBean();
             long[] ids = bean.getAllThreadIds();
-            assertArrayEquals(Thread.getAllStackTraces().keySet().stream().mapToLong(Thread::getId).toArray(), ids);
+            assertArrayEquals(Thread.getAllStackTraces().keySet().stream().mapToLong(Thread::threadId).toArray(), ids);
             assertEquals("sleeper", bean.getThreadInfo(ids[1]).getThreadName());
             assertEquals(-1, bean.getThreadCpuTime(ids[1]));
             assertNull(bean.getThreadInfo(1));

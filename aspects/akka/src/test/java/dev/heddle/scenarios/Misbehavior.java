@@ -35,6 +35,7 @@ enum Misbehavior {
     },
     DEATH {
         @Override
+        @SuppressWarnings("removal")
         void run() {
             throw new ThreadDeath();
         }

@@ -161,12 +161,14 @@ final class SimulatedDatagramImpl extends DatagramSocketImpl {
 
     @Override
     @Deprecated
+    @SuppressWarnings("removal") // The method is abstract.
     protected void setTTL(byte hops) {
         setTimeToLive(Byte.toUnsignedInt(hops));
     }
 
     @Override
     @Deprecated
+    @SuppressWarnings("removal") // The method is abstract.
     protected byte getTTL() {
         return (byte) getTimeToLive();
     }

@@ -46,7 +46,7 @@ public final class InitializerLock {
 
     public static InitializerLock of(ClassLoader loader) {
         return ALL.computeIfAbsent(loader, unknown -> new InitializerLock(
-                IDLE_POLLS, thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId())));
+                IDLE_POLLS, thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId())));
     }
 
     /**

@@ -25,12 +25,13 @@ public final class JdkLockWait {
     @SuppressWarnings("deprecation")
     public static Optional<JdkLockWait> of(Thread real) {
         SimulatedThread blocked = SimulatedThread.on(real);
-        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {real.getId()}, true, false)[0];
+        ThreadInfo info =
+                ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {real.threadId()}, true, false)[0];
         if (blocked == null || info == null) {
             return Optional.empty();
         }
         return blocked.process.runtime.suspended.stream()
-                .filter(other -> other.carrier.thread.getId() == info.getLockOwnerId()).findFirst()
+                .filter(other -> other.carrier.thread.threadId() == info.getLockOwnerId()).findFirst()
                 .map(holder -> new JdkLockWait(blocked, holder, info.getLockedMonitors()));
     }
 

@@ -106,7 +106,7 @@ public final class Sessions {
 
     /** Runs a read-back. An exception is no violation here, because the property that asked judges the result. */
     private static SessionEnd runQuery(SessionCalls.Query query, RunningSession session) {
-        Throwable thrown = run(unused -> readBack(query, session), session);
+        Throwable thrown = run(_ -> readBack(query, session), session);
         return new SessionEnd(session.result(), thrown, null);
     }
 

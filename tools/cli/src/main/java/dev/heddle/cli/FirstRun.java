@@ -89,7 +89,7 @@ final class FirstRun {
         try {
             return outcomes.locatedIn(HttpFile.load(scenario.requestFile().toString(),
                     ClassLoader.getPlatformClassLoader(), Optional.empty()));
-        } catch (IllegalArgumentException unused) {
+        } catch (IllegalArgumentException _) {
             // The run has read the scenario's own file, so the scenario must name another one.
             return outcomes;
         }

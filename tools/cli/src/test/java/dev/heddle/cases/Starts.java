@@ -36,6 +36,7 @@ import scala.concurrent.Future;
 import scala.concurrent.Future$;
 
 /** Applications that fail to start in the usual ways, and others that only look like them. */
+@SuppressWarnings("restricted")
 final class Starts {
     private static final class Root extends AbstractActor {
         @Override

@@ -31,6 +31,7 @@ class FinalizersTest {
     }
 
     @Test
+    @SuppressWarnings("removal")
     void theJdksFinalizersDoNotRunForSimulatedObjects() {
         Heddle.settings().seed(1).executions(3).jobs(1).fuzz(() -> Scenario.processes(1, () -> {
             while (new LeakedStream().read() < 0) {

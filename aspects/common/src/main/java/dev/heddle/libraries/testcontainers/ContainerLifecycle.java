@@ -40,7 +40,7 @@ public final class ContainerLifecycle {
         try {
             callBack("configure");
             container.getLogConsumers().forEach(DockerStub::followOutput);
-            CreateContainerCmd command = new CreateContainerCmdImpl(unused -> null, null, image.toString());
+            CreateContainerCmd command = new CreateContainerCmdImpl(_ -> null, null, image.toString());
             callBack("applyConfiguration", command);
             ContainerSpec spec = ContainerSpecs.of(container, command);
             InspectContainerResponse info = describe(command, spec);

@@ -52,7 +52,7 @@ public record ThreadSample(
     public record Heap(long allocatedBytes, long collectorNanos) {}
 
     public static ThreadSample of(Thread thread) {
-        long id = thread.getId();
+        long id = thread.threadId();
         return new ThreadSample(
                 activity(THREADS.getThreadInfo(id, STACK_DEPTH)),
                 WallClock.nanos(),

@@ -133,12 +133,12 @@ public final class Watchdog {
 
     /** Waits for another worker or process, without charging the time to the calling thread. */
     public static <T> T excusing(Supplier<T> wait) {
-        boolean outermost = ThreadSample.EXCUSED.add(Thread.currentThread().getId());
+        boolean outermost = ThreadSample.EXCUSED.add(Thread.currentThread().threadId());
         try {
             return wait.get();
         } finally {
             if (outermost) {
-                ThreadSample.EXCUSED.remove(Thread.currentThread().getId());
+                ThreadSample.EXCUSED.remove(Thread.currentThread().threadId());
             }
         }
     }

@@ -39,7 +39,7 @@ final class EntryHistory {
 
     /** Returns another node's claim to a different value. If there is none, records this claim and returns null. */
     private Other claim(Subject subject, int node, Object value) {
-        List<Claim> known = claims.computeIfAbsent(subject, unused -> new ArrayList<>());
+        List<Claim> known = claims.computeIfAbsent(subject, _ -> new ArrayList<>());
         Claim same = null;
         for (Claim claim : known) {
             if (Objects.equals(claim.value, value)) {
