@@ -169,7 +169,8 @@
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <!-- 2.15 rejects a string with half of a surrogate pair, which a program's reply may contain. -->
+        <!-- 2.15 rejects a string with half of a surrogate pair, which a program's reply may contain. Its laxer modes
+             accept replies that are not JSON. JsonBodiesTest has both cases. -->
         <version>2.14.0</version>
       </dependency>
       <dependency>

@@ -41,6 +41,7 @@
       <artifactId>aspectjrt</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Only to compile against. Old versions, so that the aspects use nothing that newer ones have added. -->
     <dependency>
       <groupId>org.scala-lang</groupId>
       <artifactId>scala-library</artifactId>

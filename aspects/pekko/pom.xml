@@ -69,11 +69,10 @@
       <version>${pekko.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- 1.7.1 could not be resolved. The tests allow the mixed versions. -->
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
-      <version>1.7.0</version>
+      <version>${pekko.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- An aspect mentions Akka's bridge between futures. -->
@@ -109,6 +108,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
+            <!-- pekko-persistence-query is older than the other modules. -->
             <pekko.fail-mixed-versions>false</pekko.fail-mixed-versions>
           </systemPropertyVariables>
         </configuration>

@@ -61,7 +61,7 @@
     <dependency>
       <groupId>com.typesafe</groupId>
       <artifactId>config</artifactId>
-      <version>1.4.2</version>
+      <version>1.4.10</version>
     </dependency>
     <!-- Mockito finds the instrumentation through this copy, which is not relocated; see Agent. -->
     <dependency>

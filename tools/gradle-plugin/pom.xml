@@ -29,7 +29,7 @@
     <dependency>
       <groupId>dev.gradleplugins</groupId>
       <artifactId>gradle-api</artifactId>
-      <version>7.6</version>
+      <version>8.11.1</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>

@@ -52,9 +52,15 @@ class JsonBodiesTest {
         assertEquals(List.of(1, 3_000_000_000L, 1.5), new HttpReply(200, "[1, 3000000000, 1.5]").json());
     }
 
+    /** A server that cuts a text to a length may send this, and the grammar of JSON allows it. */
+    @Test
+    void readsHalfOfASurrogatePair() {
+        assertEquals(List.of("\ud83d"), new HttpReply(200, "[\"\\ud83d\"]").json());
+    }
+
     @Test
     void rejectsABodyThatIsNotJson() {
-        for (String body : List.of("", "ok", "{a:1}", "{} {}")) {
+        for (String body : List.of("", "ok", "{a:1}", "{} {}", "[True]", "[\"a\nb\"]")) {
             assertThrows(AssertionError.class, () -> new HttpReply(200, body).json(), body);
         }
     }

@@ -58,7 +58,7 @@ public final class H2Server {
     static void requireSupported(int major, int minor) {
         if (major < 2) {
             throw HookError.wrong("the scenario", "uses H2Database, which does not support H2 " + major + "." + minor
-                    + "; use com.h2database:h2:2.3.232, with ;MODE=LEGACY in the URL for old SQL");
+                    + "; use com.h2database:h2:2.6.260, with ;MODE=LEGACY in the URL for old SQL");
         }
     }
 

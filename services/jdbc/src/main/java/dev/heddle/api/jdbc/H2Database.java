@@ -75,7 +75,7 @@ public final class H2Database implements Service.Embedded<Map<String, List<List<
             }
         } catch (ReflectiveOperationException e) {
             throw HookError.wrong(
-                    "the scenario", "uses H2, which is not on the classpath; add com.h2database:h2:2.3.232");
+                    "the scenario", "uses H2, which is not on the classpath; add com.h2database:h2:2.6.260");
         } catch (SQLException | NoSuchAlgorithmException e) {
             throw HookError.threw("the schema of " + url, e);
         }
