@@ -70,7 +70,9 @@ check_maven_reports() {
     expect 1 'find target/heddle -type f | grep .'
 }
 
+# The two guides use the oldest versions that docs/reference/build-tools.md promises.
 check_gradle_guide() {
+    require gradle 9.2.0
     cp -R "$here/guides/gradle/." .
     snippet guides/builds.md kotlin 1 | cat - "$here/guides/gradle/settings.gradle" > settings.gradle
     for file in */build.gradle*; do
@@ -107,6 +109,7 @@ check_gradle_guide() {
 check_sbt_guide() {
     cp -R "$here/guides/sbt/." .
     add_sbt_plugin
+    echo sbt.version=1.9.0 > project/build.properties
     expect 1 'sbt heddleTest' 'flaky: GreetingSuite#races' 'It passes if' '2 tests, .*1 passed' '1 test, .*: 1 passed'
     expect 1 "$(printed_sbt_command heddleTest)" 'fails in its saved schedule'
     ! grep -q 'cannot find' "$log" || complain 'the replay has run in another project too'

@@ -1,6 +1,6 @@
 name := "orders"
-scalaVersion := "2.13.16"
-crossScalaVersions := Seq("2.13.16", "3.3.5")
+scalaVersion := "2.13.18"
+crossScalaVersions := Seq("2.13.18", "3.3.7")
 
 // Until Heddle is published, resolve it from the directory that docs/guides/builds.md describes.
 resolvers += "Heddle" at "file:///path/to/repository"
