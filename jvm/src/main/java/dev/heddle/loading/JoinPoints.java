@@ -63,7 +63,7 @@ final class JoinPoints {
             all.add(new JoinPoint(advice.name, name.replace('.', '/').replace("*", ""), name.endsWith("*"),
                     values(advises, "method"), marker.isEmpty() ? null : marker.get(0).replace('.', '/')));
             if (!values(advises, "optional").contains("true")) {
-                required.add(all.get(all.size() - 1));
+                required.add(all.getLast());
             }
         }
     }

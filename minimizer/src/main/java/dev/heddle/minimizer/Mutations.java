@@ -42,7 +42,7 @@ record Mutations(List<String> cluster, Set<Move> faults, Rng rng) {
             default -> coin() ? inserted(current) : reordered(current, index);
         };
         List<String> allowed = allowedNodes(current);
-        boolean bootsLastNode = events.contains(new Boot(allowed.get(allowed.size() - 1)));
+        boolean bootsLastNode = events.contains(new Boot(allowed.getLast()));
         int nodes = bootsLastNode ? allowed.size() : current.nodes().size();
         return new Candidate(new Schedule(current.schedule().header().withNodes(nodes), events), drawMatching());
     }

@@ -186,7 +186,7 @@ public final class DebugSession {
         int before = exact.size();
         exact.addAll(timed() ? events.stream().map(this::timed).toList() : events);
         List<Event> rest = timeline.remaining(kept).stream()
-                .takeWhile(event -> !exact.get(exact.size() - 1).last() || !event.last())
+                .takeWhile(event -> !exact.getLast().last() || !event.last())
                 .toList();
         DebugStrategy replay = replayOf(exact, rest);
         Timeline changed = execute(replay);
@@ -212,16 +212,15 @@ public final class DebugSession {
     private At timed(Event event) {
         long now = position == 0 ? 0 : timeline.step(position).nanos();
         long next = position == timeline.size() ? now : timeline.step(position + 1).nanos();
-        if (event instanceof At at && at.nanos() < now) {
-            throw new DebuggerException("the time is already " + Form.seconds(now) + "; go back to before "
-                    + Form.seconds(at.nanos()) + " first");
-        } else if (event instanceof At at) {
-            return at;
-        } else if (event instanceof Handover || event instanceof Boot || event instanceof Arrive) {
-            throw new DebuggerException("in simulated time, messages, timers and tasks run at their due times;"
-                    + " to reorder them, use an event like 'delay n1 -> n2 1s' or 'pause n1 1s'");
-        }
-        return new At(next > now ? SimulatedTime.roundest(now, next) : now, event);
+        return switch (event) {
+            case At at when at.nanos() < now -> throw new DebuggerException("the time is already "
+                    + Form.seconds(now) + "; go back to before " + Form.seconds(at.nanos()) + " first");
+            case At at -> at;
+            case Handover _,Boot _,Arrive _ -> throw new DebuggerException(
+                    "in simulated time, messages, timers and tasks run at their due times;"
+                            + " to reorder them, use an event like 'delay n1 -> n2 1s' or 'pause n1 1s'");
+            default -> new At(next > now ? SimulatedTime.roundest(now, next) : now, event);
+        };
     }
 
     /**
@@ -248,7 +247,7 @@ public final class DebugSession {
 
     private void checkEditable(int step) {
         List<Event> chosen = timeline.chosen(step);
-        Event latest = chosen.isEmpty() ? null : chosen.get(chosen.size() - 1);
+        Event latest = chosen.isEmpty() ? null : chosen.getLast();
         if (latest != null && latest.last()) {
             throw new DebuggerException("no events can be inserted after '" + latest.line() + "'; go back to an"
                     + " earlier step to change the execution");
@@ -286,7 +285,7 @@ public final class DebugSession {
     /** Returns the events of an execution that ends at the current position. */
     private List<Event> eventsUpToPosition() {
         List<Event> events = new ArrayList<>(timeline.chosen(position));
-        if (timed() && (events.isEmpty() || !events.get(events.size() - 1).last())) {
+        if (timed() && (events.isEmpty() || !events.getLast().last())) {
             events.add(timed(new End()));
         }
         return events;

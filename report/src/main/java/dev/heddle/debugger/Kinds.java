@@ -3,7 +3,6 @@ package dev.heddle.debugger;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Deliver;
 import dev.heddle.harness.schedule.event.Fire;
-import dev.heddle.harness.schedule.event.Handover;
 import dev.heddle.harness.schedule.event.Run;
 import dev.heddle.minimizer.EventShape;
 
@@ -16,15 +15,12 @@ final class Kinds {
      * string.
      */
     static String of(Event event) {
-        Handover handover = EventShape.handover(event);
-        String text = "";
-        if (handover instanceof Deliver deliver) {
-            text = deliver.message().text();
-        } else if (handover instanceof Fire fire) {
-            text = fire.timer();
-        } else if (handover instanceof Run run) {
-            text = run.task();
-        }
+        String text = switch (EventShape.handover(event)) {
+            case Deliver deliver -> deliver.message().text();
+            case Fire fire -> fire.timer();
+            case Run run -> run.task();
+            case null -> "";
+        };
         return EventShape.kind(text);
     }
 }

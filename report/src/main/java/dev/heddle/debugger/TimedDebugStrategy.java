@@ -90,7 +90,7 @@ final class TimedDebugStrategy implements DebugStrategy {
         boolean ended = reached > 0 && At.plain(events.get(reached - 1)) instanceof End;
         if (ended) {
             // Steps added after the end event postpone it.
-            long lastNanos = happened.isEmpty() ? 0 : happened.get(happened.size() - 1).nanos();
+            long lastNanos = happened.isEmpty() ? 0 : happened.getLast().nanos();
             At end = new At(Math.max(lastNanos, events.get(reached - 1).atNanos()), new End());
             script.add(new TimelineEntry(end, TimelineEntry.NOT_REACHED));
         }

@@ -73,7 +73,7 @@ public record LoggedError(String node, long nanos, String text) {
         int most = byKind.values().stream().mapToInt(List::size).max().orElse(0);
         return byKind.entrySet().stream().filter(entry -> !entry.getKey().isEmpty()).map(Map.Entry::getValue)
                 .filter(same -> same.size() >= Math.max(MIN_REPETITIONS, most / 2)).findFirst()
-                .map(same -> same.get(same.size() - 1));
+                .map(same -> same.getLast());
     }
 
     private String message() {

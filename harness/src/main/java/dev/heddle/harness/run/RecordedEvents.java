@@ -25,7 +25,7 @@ final class RecordedEvents {
         List<Event> events = new ArrayList<>(history.events());
         // If a handler returned before its fault was injected, only a plain delivery or arrival remains. Leave it out.
         events.removeIf(event -> !(At.plain(event) instanceof Event.External));
-        boolean hasLastEvent = !events.isEmpty() && events.get(events.size() - 1).last();
+        boolean hasLastEvent = !events.isEmpty() && events.getLast().last();
         if (!hasLastEvent || phase == Phase.BETWEEN_ROUNDS) {
             long latestNanos = elapsedNanos + elapsedNanos / 10 + MIN_END_MARGIN_NANOS;
             events.add(new At(SimulatedTime.roundest(elapsedNanos, latestNanos), new End()));

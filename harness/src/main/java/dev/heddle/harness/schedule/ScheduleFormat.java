@@ -105,7 +105,7 @@ public final class ScheduleFormat {
             if (line.isEmpty() || line.startsWith("#")) {
                 continue;
             }
-            Event before = events.isEmpty() ? null : events.get(events.size() - 1);
+            Event before = events.isEmpty() ? null : events.getLast();
             try {
                 Event event = ScriptLine.parse(line).orElseGet(() -> vocabulary.parse(line));
                 if (before != null && before.last() && !(timed && event.ends(before))) {
@@ -119,7 +119,7 @@ public final class ScheduleFormat {
                 throw new ScheduleException(file, i + 1, e.getMessage());
             }
         }
-        if (timed && (events.isEmpty() || !events.get(events.size() - 1).last())) {
+        if (timed && (events.isEmpty() || !events.getLast().last())) {
             String end = events.stream().anyMatch(ScriptLine.class::isInstance) ? "check for 60s" : "at 10s end";
             throw new ScheduleException(
                     file, lines.size(), "the schedule has no end event; add a final line such as '" + end + "'");

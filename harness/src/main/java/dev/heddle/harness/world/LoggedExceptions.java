@@ -58,7 +58,7 @@ public final class LoggedExceptions {
             return;
         }
         MatchResult outer = named.get(0);
-        MatchResult root = named.get(named.size() - 1);
+        MatchResult root = named.getLast();
         String rootMessage = root.group(2) == null ? root.group() : root.group(2).substring(": ".length());
         // A wrapper that repeats the message of its cause adds only noise.
         String quote = outer.group().contains(rootMessage) ? quote(root) : quote(outer) + ", caused by " + quote(root);

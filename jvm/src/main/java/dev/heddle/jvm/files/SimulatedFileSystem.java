@@ -298,7 +298,7 @@ public final class SimulatedFileSystem {
     MappedMemory reserve(RegularFile file, long bytes) {
         mappedFiles.add(file);
         memories.add(MappedMemory.reserve(bytes));
-        return memories.get(memories.size() - 1);
+        return memories.getLast();
     }
 
     /** Forces the file that is mapped at an address, if there is one. */

@@ -116,7 +116,7 @@ public final class SimulatedWatchService implements WatchService {
         }
 
         private void add(Change<?> change) {
-            WatchEvent<?> last = events.isEmpty() ? null : events.get(events.size() - 1);
+            WatchEvent<?> last = events.isEmpty() ? null : events.getLast();
             if (last != null && last.kind() == change.kind && Objects.equals(last.context(), change.context)) {
                 events.set(events.size() - 1, change.after(last));
             } else {

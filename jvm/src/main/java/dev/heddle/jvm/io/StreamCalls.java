@@ -226,7 +226,7 @@ public final class StreamCalls {
     public static int available(Object stream) throws IOException {
         return Descriptors.isDevice(number(stream))
                 ? 0
-                : (int) Math.max(0, Math.min(Integer.MAX_VALUE, file(stream).size() - file(stream).position));
+                : Math.clamp(file(stream).size() - file(stream).position, 0, Integer.MAX_VALUE);
     }
 
     @Intercept.Native(value = IN + "isRegularFile0", when = "isSimulated")

@@ -82,7 +82,7 @@ final class OptionValues {
         } else if (name == IP_TOS && ((int) value < 0 || (int) value > 255)) {
             throw new IllegalArgumentException("Invalid IP_TOS value");
         }
-        values.put(name, name == SO_LINGER ? Math.max(-1, Math.min((int) value, MAX_LINGER_SECONDS)) : value);
+        values.put(name, name == SO_LINGER ? Math.clamp((int) value, -1, MAX_LINGER_SECONDS) : value);
     }
 
     private void requireSupported(SocketOption<?> name) {

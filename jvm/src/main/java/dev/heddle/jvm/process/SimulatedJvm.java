@@ -148,7 +148,7 @@ public final class SimulatedJvm {
     /** Returns a node's machine, or the background process's machine if the node is null. */
     SimulatedMachine machine(Node node) {
         if (node == null) {
-            return machines.get(machines.size() - 1);
+            return machines.getLast();
         }
         return machines.get(sharesMachine ? 0 : node.index());
     }

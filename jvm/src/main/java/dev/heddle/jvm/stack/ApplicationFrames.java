@@ -64,7 +64,7 @@ public final class ApplicationFrames {
             return innermost(methods);
         }
         String omission = methods.size() > LIBRARY_CALLS + 1 ? "…" + LogLine.CALLED_BY : "";
-        return innermost(methods).map(inner -> inner + LogLine.CALLED_BY + omission + methods.get(methods.size() - 1));
+        return innermost(methods).map(inner -> inner + LogLine.CALLED_BY + omission + methods.getLast());
     }
 
     /** Returns methods with their lines, without the overloads and accessors that only delegate. */

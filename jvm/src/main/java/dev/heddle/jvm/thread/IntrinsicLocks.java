@@ -30,7 +30,7 @@ final class IntrinsicLocks {
             }
         }
         List<Object> locked = thread.locked;
-        if (locked.isEmpty() || locked.get(locked.size() - 1) != lock) {
+        if (locked.isEmpty() || locked.getLast() != lock) {
             if (locked.size() % PRUNE_EVERY == PRUNE_EVERY - 1) {
                 prune(thread, null);
             }

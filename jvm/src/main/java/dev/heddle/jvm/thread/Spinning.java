@@ -248,7 +248,7 @@ public final class Spinning {
     /** Returns the delay before an idle loop notices a change. The delay grows over time, to limit wake-ups. */
     private long reactionNanos() {
         long nanos = idle.idleNanos() / WAIT_TO_PAUSE_RATIO;
-        return Math.max(SHORTEST_REACTION_NANOS, Math.min(LONGEST_REACTION_NANOS, nanos));
+        return Math.clamp(nanos, SHORTEST_REACTION_NANOS, LONGEST_REACTION_NANOS);
     }
 
     /** Records a loop iteration. Threads leaked by earlier tests are charged, so they cannot starve this test. */

@@ -142,7 +142,7 @@ public final class EngineExperiment implements Experiment {
     }
 
     private static boolean endsWithRecovery(List<Event> events) {
-        return !events.isEmpty() && At.plain(events.get(events.size() - 1)) instanceof BeginRecovery;
+        return !events.isEmpty() && At.plain(events.getLast()) instanceof BeginRecovery;
     }
 
     private @Nullable Execution runGuided(Header header, GuidedReplay guide) {

@@ -236,7 +236,7 @@ final class AnnotatedExecution implements StepListener {
 
     private void addInjectedFault(List<FaultLog.Injected> soFar) {
         if (!soFar.isEmpty()) {
-            injected.put(size(), soFar.get(soFar.size() - 1));
+            injected.put(size(), soFar.getLast());
         }
     }
 

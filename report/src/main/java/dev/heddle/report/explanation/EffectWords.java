@@ -43,7 +43,7 @@ final class EffectWords {
                 .filter(line -> done.stream().noneMatch(other -> LibraryLog.repeats(line, other))).orElse(null);
         for (Deque<Note> rest = withoutRestashing(done); !rest.isEmpty();) {
             Note effect = takeCounted(rest);
-            Note last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
+            Note last = kept.isEmpty() ? null : kept.getLast();
             if (isLog(effect) && effect != logged) {
                 continue;
             }

@@ -138,7 +138,7 @@ public record Explanation(String headline, List<String> opening, List<Line> fail
 
     /** Returns the sentence that states the condition under which the execution passes, if there is one. */
     public Optional<String> passCondition() {
-        return conclusion.passes ? Optional.of(ending().get(ending().size() - 1)) : Optional.empty();
+        return conclusion.passes ? Optional.of(ending().getLast()) : Optional.empty();
     }
 
     public List<String> ending() {
@@ -176,7 +176,7 @@ public record Explanation(String headline, List<String> opening, List<Line> fail
                 .toList();
         List<String> rows = new ArrayList<>();
         for (Line line : told) {
-            Line last = told.get(told.size() - 1);
+            Line last = told.getLast();
             boolean hasTimes = !last.time.matches("|0\\.000s");
             StringBuilder text = new StringBuilder();
             if (!afterOmission.isEmpty()) {

@@ -55,7 +55,7 @@ record FailingRequests(AnnotatedExecution execution, List<Sent> requests, int en
 
     /** Returns the step in which the last request is sent. */
     int lastBegin() {
-        return requests.get(requests.size() - 1).begin.step();
+        return requests.getLast().begin.step();
     }
 
     /** Returns the steps after which the state is taken to be bad. The first request may itself have spoilt it. */

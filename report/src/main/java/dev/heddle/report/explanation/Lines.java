@@ -48,7 +48,7 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
         List<Integer> untoldCauses = execution.causes(step)
                 .takeWhile(cause -> cause == step || !told.contains(cause))
                 .takeWhile(cause -> !execution.isRoutineTimer(cause)).boxed().toList();
-        int cause = untoldCauses.isEmpty() ? -1 : execution.cause(untoldCauses.get(untoldCauses.size() - 1));
+        int cause = untoldCauses.isEmpty() ? -1 : execution.cause(untoldCauses.getLast());
         int causeNumber = told.contains(cause) ? cause + 1 : 0;
         if (execution.event(step) instanceof Deliver deliver && showsAsArrow(step, deliver)) {
             String kind = deliver.message().text().split("[\\[({]", 2)[0];

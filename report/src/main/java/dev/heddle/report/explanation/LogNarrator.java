@@ -155,7 +155,7 @@ final class LogNarrator {
 
     /** Returns true if the last of some lines is in the later half of the steps since the last fault. */
     private boolean recursUntilEnd(List<Entry> alike) {
-        return alike.get(alike.size() - 1).origin().step() > lateStep;
+        return alike.getLast().origin().step() > lateStep;
     }
 
     private boolean isOfViolatingNode(Entry entry) {

@@ -95,23 +95,18 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
     }
 
     private Found without(Event event, int step) {
-        if (event instanceof SpuriousWakeup wakeup) {
-            return new Found(passing,
+        return switch (event) {
+            case SpuriousWakeup wakeup -> new Found(passing,
                     failing.execution().name(wakeup.owner()) + " does not wake up spuriously at " + wakeup.location(),
                     List.of());
-        }
-        if (event instanceof Preempt preempt) {
-            return preempt.location().equals(Deviations.AFTER_SEND) ? swapped(failing, sooner(preempt.owner()))
-                    : notPreempted(preempt);
-        }
-        if (event instanceof Hold hold) {
-            return swapped(failing, sooner(hold.owner()));
-        }
-        if (event instanceof Command command) {
-            return withoutCommand(command, step);
-        }
-        return at(step,
-                "step " + (step + 1) + (event instanceof HandoverFault ? " runs without a fault" : " does not happen"));
+            case Preempt preempt when preempt.location().equals(Deviations.AFTER_SEND) ->
+                swapped(failing, sooner(preempt.owner()));
+            case Preempt preempt -> notPreempted(preempt);
+            case Hold hold -> swapped(failing, sooner(hold.owner()));
+            case Command command -> withoutCommand(command, step);
+            case HandoverFault _ -> at(step, "step " + (step + 1) + " runs without a fault");
+            default -> at(step, "step " + (step + 1) + " does not happen");
+        };
     }
 
     private Found withoutCommand(Command command, int step) {

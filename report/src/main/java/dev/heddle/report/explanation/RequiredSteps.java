@@ -175,7 +175,7 @@ final class RequiredSteps {
             List<Integer> exceptions = work.stream().filter(step -> has(step, Type.EXCEPTION)).toList();
             if (!exceptions.isEmpty()) {
                 add(exceptions.get(0));
-                add(exceptions.get(exceptions.size() - 1));
+                add(exceptions.getLast());
             }
             work.stream().filter(step -> has(step, Type.LOCK_WAIT)).max(Comparator.naturalOrder())
                     .ifPresent(blocked -> addLockHolders(blocked, exceptions.stream().findFirst().orElse(reply)));

@@ -386,16 +386,13 @@ final class Sentences {
         if (done.isEmpty() && resumesTestAtOnce(step)) {
             return runsApplication ? FAINT : SILENT;
         }
-        if (event instanceof Deliver deliver) {
-            return weightOfMessage(step, deliver, done, runsApplication);
-        }
-        if (event instanceof Fire fire) {
-            return weightOfTimer(step, fire, done, runsApplication);
-        }
-        if (event instanceof Run run) {
-            return weightOfTask(step, run, done, runsApplication);
-        }
-        return event instanceof Arrive && isOwn(step) && execution.step(step).chosen() ? OWN : SILENT;
+        return switch (event) {
+            case Deliver deliver -> weightOfMessage(step, deliver, done, runsApplication);
+            case Fire fire -> weightOfTimer(step, fire, done, runsApplication);
+            case Run run -> weightOfTask(step, run, done, runsApplication);
+            case Arrive _ when isOwn(step) && execution.step(step).chosen() -> OWN;
+            default -> SILENT;
+        };
     }
 
     private double weightOfMessage(int step, Deliver deliver, List<Note> done, boolean runsApplication) {

@@ -20,7 +20,7 @@ public record SideBySide(String setup, String first, String second, List<Integer
 
     /** Returns the rows of text for the told steps. */
     List<String> rows(List<Explanation.Line> told) {
-        int numberWidth = (told.get(told.size() - 1).step() + ". ").length();
+        int numberWidth = (told.getLast().step() + ". ").length();
         List<String> rows = new ArrayList<>(setup.isEmpty() ? List.of() : List.of(setup));
         rows.addAll(row(" ".repeat(numberWidth), column(first, ""),
                 column(second, "")));

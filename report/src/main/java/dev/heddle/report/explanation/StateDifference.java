@@ -24,7 +24,7 @@ record StateDifference(String party, Value value, boolean isMissing, List<Value>
      * @param isInViolation returns true for a value that the violation mentions
      */
     static List<StateDifference> between(List<Snapshot> bad, List<Snapshot> good, Predicate<Value> isInViolation) {
-        Snapshot last = bad.get(bad.size() - 1);
+        Snapshot last = bad.getLast();
         List<StateDifference> differences = new ArrayList<>();
         last.values().filter(value -> bad.stream().allMatch(moment -> moment.holds(value)))
                 .filter(value -> good.stream().noneMatch(moment -> moment.holds(value)))

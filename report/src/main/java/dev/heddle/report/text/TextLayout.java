@@ -130,10 +130,10 @@ public final class TextLayout {
         boolean isRow = !prefix.isBlank();
         int indent = prefix.length() + (isRow ? 0 : HANGING_INDENT);
         List<Word> words = new ArrayList<>(words(text.substring(prefix.length()), isRow));
-        while (isRow && words.size() > 1 && words.get(words.size() - 1).gap == 1
+        while (isRow && words.size() > 1 && words.getLast().gap == 1
                 && MARGIN.matcher(text.substring(prefix.length())).find()) {
-            Word last = words.remove(words.size() - 1);
-            words.add(words.remove(words.size() - 1).followedBy(last));
+            Word last = words.removeLast();
+            words.add(words.removeLast().followedBy(last));
         }
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder(prefix);

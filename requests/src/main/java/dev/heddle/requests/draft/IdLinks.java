@@ -154,7 +154,7 @@ public final class IdLinks {
 
     /** Records copies of the last of some creating requests, until there are as many as needed. */
     private void repeatLast(List<Integer> creators, int needed) {
-        int last = creators.get(creators.size() - 1);
+        int last = creators.getLast();
         List<DraftRequest> copies = missingCreators.computeIfAbsent(last, any -> new ArrayList<>());
         for (int number = creators.size() + copies.size() + 1; number <= needed; number++) {
             copies.add(RepeatedCreation.of(draft.requests().get(last), number));

@@ -35,7 +35,7 @@ public final class Nouns {
     /** Returns the noun in a name such as {@code userId}, {@code user_ids} or {@code X-User-ID}. */
     public static Optional<String> ofIdName(String name) {
         List<String> words = words(name);
-        if (words.isEmpty() || !words.get(words.size() - 1).matches("(uu)?ids?")) {
+        if (words.isEmpty() || !words.getLast().matches("(uu)?ids?")) {
             return Optional.empty();
         }
         return of(words.subList(0, words.size() - 1));

@@ -110,7 +110,7 @@ public final class RequestOrder {
 
     private boolean isNeededAfter(int deletion) {
         List<String> segments = ordered.get(deletion).message().path().segments();
-        List<String> deleted = Placeholders.in(segments.isEmpty() ? "" : segments.get(segments.size() - 1));
+        List<String> deleted = Placeholders.in(segments.isEmpty() ? "" : segments.getLast());
         if (deleted.isEmpty() || !draft.isCaptured(deleted.get(0))) {
             return false;
         }

@@ -115,7 +115,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
     }
 
     private static Verdict differing(long steps, List<String> compared, Difference difference) {
-        String message = "differs in " + compared.get(compared.size() - 1) + ": "
+        String message = "differs in " + compared.getLast() + ": "
                 + (difference.execution().isEmpty() ? "" : difference.execution() + ", ")
                 + "line " + difference.line() + " of the recording";
         return new Verdict(ExitCode.DIVERGED, message, steps, compared, difference);

@@ -74,7 +74,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
         if (counts.isEmpty()) {
             return "";
         }
-        int most = counts.get(counts.size() - 1);
+        int most = counts.getLast();
         if (most == 1) {
             return ", in the default schedule";
         } else if (counts.get(0) == most) {

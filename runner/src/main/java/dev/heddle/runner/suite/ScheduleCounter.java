@@ -178,7 +178,7 @@ final class ScheduleCounter {
         if (execution.progress().isComplete() || tests.isEmpty()) {
             return List.of();
         }
-        return List.of(tests.get(tests.size() - 1));
+        return List.of(tests.getLast());
     }
 
     private void retireBusyTests(TestExecutor executor, List<String> tests, SuiteExecution throttled) {

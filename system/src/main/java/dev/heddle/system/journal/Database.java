@@ -31,7 +31,7 @@ public final class Database {
         entity.highestSequenceNr = Math.max(entity.highestSequenceNr, event.header().sequenceNr());
         entity.events.put(event.header().sequenceNr(), event);
         log.add(event);
-        long earliest = timestampsMicros.isEmpty() ? 0 : timestampsMicros.get(timestampsMicros.size() - 1) + 1;
+        long earliest = timestampsMicros.isEmpty() ? 0 : timestampsMicros.getLast() + 1;
         timestampsMicros.add(Math.max(earliest, TimeUnit.MILLISECONDS.toMicros(event.millis())));
         assert timestampsMicros.size() == log.size() : "each offset must have one timestamp";
         List<Runnable> waiting = List.copyOf(readers);

@@ -38,7 +38,7 @@ final class FieldEdits {
 
     private record Edit(List<String> path, String json) {
         boolean isIdentifying() {
-            return IDENTIFYING.matcher(path.get(path.size() - 1)).matches();
+            return IDENTIFYING.matcher(path.getLast()).matches();
         }
 
         String body() {

@@ -49,7 +49,7 @@ final class StartDiagnosis {
     /** Reports an unsupported operation, and returns true, if the process's last line quotes a blocked call. */
     boolean blameBlockedCall(String symptom) {
         List<String> lines = host.output.recentLines();
-        if (lines.isEmpty() || !lines.get(lines.size() - 1).contains(UncontrolledBehavior.REFUSED)) {
+        if (lines.isEmpty() || !lines.getLast().contains(UncontrolledBehavior.REFUSED)) {
             return false;
         }
         return blameLastCall(symptom + host.output.lastLines("; "), Optional.empty());
@@ -59,7 +59,7 @@ final class StartDiagnosis {
         if (port.refusals().isEmpty()) {
             return false;
         }
-        UncontrolledBehavior last = port.refusals().get(port.refusals().size() - 1);
+        UncontrolledBehavior last = port.refusals().getLast();
         report(symptom, thrown.map(StartDiagnosis::stackTraceOf).orElse(""));
         port.uncontrolled(new UncontrolledBehavior(last.what() + ", which was blocked; then its startup " + symptom,
                 last.remedy(), thrown.orElse(last.culprit())));

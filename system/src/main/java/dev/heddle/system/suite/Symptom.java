@@ -29,7 +29,7 @@ public record Symptom(TestFailure failure, String kind, List<StackTraceElement> 
     public static Symptom ofException(Type type, String thread, Throwable thrown, TestProgram program) {
         TestFailure failure = TestFailure.ofLost(type, thread, thrown, program::location);
         List<Throwable> chain = CauseChain.distinct(thrown);
-        return new Symptom(failure, type.id() + " with " + nameOf(chain.get(chain.size() - 1)),
+        return new Symptom(failure, type.id() + " with " + nameOf(chain.getLast()),
                 failure.decisiveFrames(thrown, program.className()));
     }
 

@@ -168,7 +168,7 @@ final class AuditCommand extends Subcommand {
 
     private static Json json(List<String> compared, Difference difference) {
         return new Json()
-                .put("against", compared.get(compared.size() - 1))
+                .put("against", compared.getLast())
                 .put("execution", difference.execution())
                 .put("line", difference.line())
                 .put("context", difference.context())

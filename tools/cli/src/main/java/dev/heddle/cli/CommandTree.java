@@ -84,7 +84,7 @@ final class CommandTree implements Runnable {
         if (commands.stream().noneMatch(CommandLine::isUsageHelpRequested)) {
             return new CommandLine.RunLast().execute(parsed);
         }
-        CommandSpec command = commands.get(commands.size() - 1).getCommandSpec();
+        CommandSpec command = commands.getLast().getCommandSpec();
         // Picocli does not tell which of an option's names was used.
         boolean full = parsed.expandedArgs().contains("--help");
         helpPage(command, full).forEach(environment.out()::println);

@@ -35,24 +35,22 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
 
     /** Reports an exception, and returns the exit code. */
     int report(Exception e) {
-        if (e instanceof UnmatchedArgumentException unmatched) {
-            Unmatched argument = new Unmatched(unmatched.getUnmatched().get(0), unmatched.getCommandLine());
-            // The message about an unknown command already lists all commands.
-            String pointer = argument.isCommand() ? "" : pointerToHelp(unmatched);
-            return invalidInput(argument.message(), pointer, e);
-        }
-        if (e instanceof ParameterException wrong) {
-            // Only the first line of picocli's message is useful for users.
-            String message = firstLower(e.getMessage().lines().findFirst().orElse(""));
-            return invalidInput(message, pointerToHelp(wrong), e);
-        }
-        if (e instanceof UsageException) {
-            return invalidInput(e.getMessage(), "", e);
-        }
-        if (e instanceof UncontrolledException uncontrolled) {
-            return unsupported(uncontrolled.behavior());
-        }
-        return unexpected(e);
+        return switch (e) {
+            case UnmatchedArgumentException unmatched -> {
+                Unmatched argument = new Unmatched(unmatched.getUnmatched().getFirst(), unmatched.getCommandLine());
+                // The message about an unknown command already lists all commands.
+                String pointer = argument.isCommand() ? "" : pointerToHelp(unmatched);
+                yield invalidInput(argument.message(), pointer, e);
+            }
+            case ParameterException wrong -> {
+                // Only the first line of picocli's message is useful for users.
+                String message = firstLower(e.getMessage().lines().findFirst().orElse(""));
+                yield invalidInput(message, pointerToHelp(wrong), e);
+            }
+            case UsageException _ -> invalidInput(e.getMessage(), "", e);
+            case UncontrolledException uncontrolled -> unsupported(uncontrolled.behavior());
+            default -> unexpected(e);
+        };
     }
 
     private static String pointerToHelp(ParameterException e) {

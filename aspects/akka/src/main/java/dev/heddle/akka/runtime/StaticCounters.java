@@ -30,7 +30,7 @@ public final class StaticCounters {
             }
         }
         copies.add(Copy.of(original, original));
-        return copies.get(copies.size() - 1).value;
+        return copies.getLast().value;
     }
 
     /** Returns an action that restores all counters to their current values. */

@@ -13,15 +13,13 @@ import java.util.Map;
 interface Expectation {
     /** Returns the rule for a run. */
     static Expectation of(ComparedRun run) {
-        Perturbation perturbation = run.script().perturbation();
-        if (perturbation instanceof Perturbation.Overlap overlap) {
-            return new Isolation(run, overlap);
-        } else if (perturbation instanceof Perturbation.FailedCall failed) {
-            return new Atomicity(run, failed);
-        } else if (perturbation instanceof Perturbation.Restart restart) {
-            return new SurvivesRestart(run, restart);
-        }
-        return new NoEffect(run);
+        return switch (run.script().perturbation()) {
+            case Perturbation.Overlap overlap -> new Isolation(run, overlap);
+            case Perturbation.FailedCall failed -> new Atomicity(run, failed);
+            case Perturbation.Restart restart -> new SurvivesRestart(run, restart);
+            case Perturbation.InOrder _,Perturbation.Repetition _ -> new NoEffect(run);
+            case Perturbation.ProlongedOverlap _,Perturbation.ResentAfter _ -> new NoEffect(run);
+        };
     }
 
     /** Returns the serial runs that the outcome may be compared with, the likeliest first. */

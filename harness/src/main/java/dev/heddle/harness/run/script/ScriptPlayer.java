@@ -180,7 +180,7 @@ public final class ScriptPlayer {
             List<Exchange> probes = new ArrayList<>();
             return Routine.of(Routine.forEach(traits.probes(), send -> client.probe(send, pace, probes::add)),
                     traits.restartsAtEnd() ? readAfterRestart(probes::addAll) : Routine.NOTHING, Routine.run(() -> {
-                        Transcript.Sample last = samples.remove(samples.size() - 1);
+                        Transcript.Sample last = samples.removeLast();
                         samples.add(new Transcript.Sample(last.seconds(), last.outcome(), last.reads(), probes));
                     }));
         }
@@ -322,7 +322,7 @@ public final class ScriptPlayer {
         private Routine observeHealing(long repliedNanos) {
             long lastDelivery = world.deliveries() + HEALING_DELIVERIES;
             return Routine.whileAny(() -> {
-                long observed = samples.get(samples.size() - 1).seconds();
+                long observed = samples.getLast().seconds();
                 if (observed >= waits.healing() || world.deliveries() > lastDelivery) {
                     return Optional.empty();
                 }
@@ -334,7 +334,7 @@ public final class ScriptPlayer {
 
         /** The reads of a stateless service are not worth repeating unless its data has changed. */
         private Routine observeAgain(long seconds) {
-            Transcript.Sample last = samples.get(samples.size() - 1);
+            Transcript.Sample last = samples.getLast();
             Transcript.Sample unchanged = new Transcript.Sample(seconds, last.outcome(), last.reads(), List.of());
             return stateless && !last.hasBrokenRead() && !client.hasDataChanged()
                     ? Routine.run(() -> samples.add(unchanged))

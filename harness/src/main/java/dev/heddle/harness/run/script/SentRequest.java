@@ -134,7 +134,7 @@ final class SentRequest {
         }
         String location = operation.site().location();
         points.add(new HoldPoint.AtLine(location, count(location, "")));
-        return Optional.of(points.get(points.size() - 1));
+        return Optional.of(points.getLast());
     }
 
     private int count(String place, String kind) {

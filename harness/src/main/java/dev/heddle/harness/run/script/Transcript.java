@@ -70,6 +70,6 @@ public record Transcript(List<Exchange> setup, List<Exchange> compared, List<Sam
     }
 
     public Sample last() {
-        return observations.get(observations.size() - 1);
+        return observations.getLast();
     }
 }

@@ -57,6 +57,6 @@ public final class ExecutionRecorder implements StepListener {
 
     /** Returns the record of the last step. */
     public StepRecord last() {
-        return steps.get(steps.size() - 1);
+        return steps.getLast();
     }
 }

@@ -167,7 +167,7 @@ final class Nemesis implements PerturbationSource {
     private void learn(double nanos) {
         hasHitLeader = false;
         if (learns) {
-            scaleNanos = Math.max(longestScaleNanos / SCALE_RANGE, Math.min(longestScaleNanos, nanos));
+            scaleNanos = Math.clamp(nanos, longestScaleNanos / SCALE_RANGE, longestScaleNanos);
         }
     }
 

@@ -58,7 +58,7 @@ final class OpenFaults {
     /** Returns the events of a fault like the latest that a repair ends, but aimed at other nodes. May be empty. */
     List<ExternalAction> beginElsewhere(ExternalAction repair) {
         List<ExternalAction> ended = endedBy(repair);
-        FaultKind kind = Objects.requireNonNull(open.get(ended.get(ended.size() - 1)));
+        FaultKind kind = Objects.requireNonNull(open.get(ended.getLast()));
         return begin(kind, ended.stream().flatMap(fault -> fault.victims().stream()).toList());
     }
 

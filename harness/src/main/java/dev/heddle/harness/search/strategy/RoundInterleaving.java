@@ -190,7 +190,7 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
     @Override
     public @Nullable Pending resumesEarly(List<Pending> waiting) {
         if (preempted != null) {
-            Pending newest = waiting.get(waiting.size() - 1);
+            Pending newest = waiting.getLast();
             newest.resumes(preempted);
             waits.add(new Wait(world.nowNanos(), newest));
             if (successor == null) {

@@ -142,6 +142,6 @@ public final class BatchRunner<T> {
     }
 
     private Attempt<T> last(List<Attempt<T>> attempts) {
-        return attempts.get(attempts.size() - 1);
+        return attempts.getLast();
     }
 }

@@ -164,7 +164,7 @@ public record Clause(Type type, String template, List<Object> arguments) {
     }
 
     private Object last() {
-        return arguments.get(arguments.size() - 1);
+        return arguments.getLast();
     }
 
     /** Returns the values of this clause and of the nested ones. Secrets are not masked. */

@@ -124,7 +124,7 @@ public final class FaultLog {
         if (injected.isEmpty()) {
             return Optional.empty();
         }
-        Injected last = injected.get(injected.size() - 1);
+        Injected last = injected.getLast();
         return last.step.number() == steps ? Optional.of(last) : Optional.empty();
     }
 

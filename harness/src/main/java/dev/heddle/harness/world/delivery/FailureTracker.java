@@ -151,7 +151,7 @@ public final class FailureTracker {
         }
         if (!refusals.isEmpty() && UncontrolledBehavior.isRefusal(uncaught.cause())) {
             // Heddle has blocked a call that the application cannot do without, so this is not its bug.
-            uncontrolled(refusals.get(refusals.size() - 1));
+            uncontrolled(refusals.getLast());
             return;
         }
         if (failure == null && !InjectedException.causes(uncaught.cause())) {

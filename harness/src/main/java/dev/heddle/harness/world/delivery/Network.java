@@ -382,7 +382,7 @@ public final class Network {
         if (channel.activeIndex < 0) {
             return;
         }
-        Channel last = active.remove(active.size() - 1);
+        Channel last = active.removeLast();
         if (last != channel) {
             active.set(channel.activeIndex, last);
             last.activeIndex = channel.activeIndex;

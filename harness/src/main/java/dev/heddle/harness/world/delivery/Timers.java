@@ -141,7 +141,7 @@ public final class Timers {
 
     public void remove(Timer timer) {
         assert timer.armed() : "a timer is removed although it is not armed";
-        Timer last = armed.remove(armed.size() - 1);
+        Timer last = armed.removeLast();
         if (last != timer) {
             armed.set(timer.index, last);
             last.index = timer.index;

@@ -123,7 +123,7 @@ final class LinearizationSearch<S> {
     private Verdict descend() {
         enter(start());
         while (!path.isEmpty()) {
-            Frame<S> frame = path.get(path.size() - 1);
+            Frame<S> frame = path.getLast();
             if (frame.due == history.replied().size()) {
                 return Verdict.LINEARIZABLE;
             }
@@ -131,7 +131,7 @@ final class LinearizationSearch<S> {
             if (tries > bound) {
                 return Verdict.UNKNOWN;
             } else if (next == null) {
-                path.remove(path.size() - 1);
+                path.removeLast();
             } else {
                 enter(after(frame, next));
             }

@@ -326,12 +326,12 @@ final class ComparisonPlanner implements Planner {
     /** Adds a group to the last batch, unless that has the user's number of trials, or ends the awaited ones. */
     private void addUpToLimit(TrialGroup group) {
         boolean isOpen = batches.size() > awaitedBatches;
-        boolean hasRoom = isOpen && batches.get(batches.size() - 1).stream()
+        boolean hasRoom = isOpen && batches.getLast().stream()
                 .mapToInt(earlier -> earlier.trials().size()).sum() < limits.trials();
         if (!hasRoom) {
             batches.add(new ArrayList<>());
         }
-        batches.get(batches.size() - 1).add(group);
+        batches.getLast().add(group);
     }
 
     /** Begins a new batch with some groups, and a further one whenever the last is costly enough. */
@@ -342,7 +342,7 @@ final class ComparisonPlanner implements Planner {
                 batches.add(new ArrayList<>());
                 runs = 0;
             }
-            batches.get(batches.size() - 1).add(group);
+            batches.getLast().add(group);
             runs += group.runs() * (survey.reset() == DataReset.START ? RUNS_PER_START : 1);
         }
     }

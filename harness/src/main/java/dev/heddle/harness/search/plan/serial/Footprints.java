@@ -83,7 +83,7 @@ final class Footprints {
     /** Returns the table in a text such as {@code insert into shop.orders}. */
     private static String lastWord(String text) {
         List<String> words = wordsOf(text);
-        return words.isEmpty() ? "" : words.get(words.size() - 1);
+        return words.isEmpty() ? "" : words.getLast();
     }
 
     boolean isWriter(int index) {

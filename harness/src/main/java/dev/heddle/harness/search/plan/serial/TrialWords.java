@@ -9,17 +9,16 @@ final class TrialWords {
     private TrialWords() {}
 
     static String of(Script script) {
-        Perturbation perturbation = script.perturbation();
-        if (perturbation instanceof Perturbation.Overlap overlap) {
-            return overlap.hold().map(point -> overlap.first().name() + " held " + point.words() + ", during ")
+        return switch (script.perturbation()) {
+            case Perturbation.Overlap overlap -> overlap.hold()
+                    .map(point -> overlap.first().name() + " held " + point.words() + ", during ")
                     .orElse(overlap.first().name() + " at the same time as ") + overlap.second().name();
-        } else if (perturbation instanceof Perturbation.FailedCall failed) {
-            return "'" + failed.fault().words() + "' at " + failed.call().words();
-        } else if (perturbation instanceof Perturbation.Restart restart) {
-            return "a restart after " + restart.send().map(ListedSend::name).orElse("no request");
-        } else if (perturbation instanceof Perturbation.Repetition repetition) {
-            return "one more " + repetition.send().name();
-        }
-        return "requests in order";
+            case Perturbation.FailedCall failed -> "'" + failed.fault().words() + "' at " + failed.call().words();
+            case Perturbation.Restart restart ->
+                "a restart after " + restart.send().map(ListedSend::name).orElse("no request");
+            case Perturbation.Repetition repetition -> "one more " + repetition.send().name();
+            case Perturbation.InOrder _,Perturbation.ProlongedOverlap _,Perturbation.ResentAfter _ ->
+                "requests in order";
+        };
     }
 }

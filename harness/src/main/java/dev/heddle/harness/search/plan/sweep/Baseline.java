@@ -135,7 +135,7 @@ final class Baseline {
 
     private void addIfPoll(List<Sighting> calls, Observations survey, SweepContext context) {
         Sighting first = calls.get(0);
-        long lastNanos = calls.get(calls.size() - 1).nanos();
+        long lastNanos = calls.getLast().nanos();
         long idleNanos = survey.lastRequestNanos + (survey.endNanos - survey.lastRequestNanos) / 2;
         // Calls that follow each request after some delay are spread over no more time than the requests.
         long requestsNanos = survey.lastRequestNanos - survey.firstRequestNanos;

@@ -142,7 +142,7 @@ record FaultTrial(RequestSequence sequence, int requests, List<PlannedFault> fau
     }
 
     PlannedFault last() {
-        return faults.get(faults.size() - 1);
+        return faults.getLast();
     }
 
     FaultTrial withoutLast() {

@@ -190,7 +190,7 @@ final class TrialExecution implements Strategy {
     }
 
     TrialRun last() {
-        return runs.get(runs.size() - 1);
+        return runs.getLast();
     }
 
     /** Returns a one-line description of the last trial. */
