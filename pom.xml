@@ -23,24 +23,32 @@
     <module>invariants/general</module>
     <module>invariants/raft</module>
     <module>minimizer</module>
-    <module>report</module>
-    <module>tools/resolver</module>
-    <module>jvm</module>
-    <module>api</module>
-    <module>tools/documents</module>
-    <module>requests</module>
-    <module>system</module>
-    <module>services/http</module>
-    <module>services/jdbc</module>
-    <module>aspects/common</module>
-    <module>runner</module>
-    <module>tools/junit</module>
+    <module>simulator/resolver</module>
+    <module>simulator/jvm</module>
+    <module>simulator/api</module>
+    <module>simulator/scenarios</module>
+    <module>aspects/libraries</module>
     <module>aspects/akka</module>
     <module>aspects/pekko</module>
-    <module>checks/explanation-files</module>
-    <module>services/kafka</module>
-    <module>services/postgres</module>
     <module>raft-target</module>
+    <module>pipeline/report</module>
+    <module>pipeline/stages</module>
+    <module>extensions/services/documents</module>
+    <module>extensions/services/requests</module>
+    <module>extensions/services/trials</module>
+    <module>extensions/services/load</module>
+    <module>extensions/services/http</module>
+    <module>extensions/services/jdbc</module>
+    <module>extensions/services/containers</module>
+    <module>extensions/services/init</module>
+    <module>extensions/existing-tests</module>
+    <module>tools/common</module>
+    <module>tools/junit</module>
+    <module>tools/bundles/akka</module>
+    <module>tools/bundles/pekko</module>
+    <module>checks/explanation-files</module>
+    <module>extensions/services/kafka</module>
+    <module>extensions/services/postgres</module>
     <module>examples/protocols</module>
     <module>tools/cli</module>
     <module>tools/maven-plugin</module>
@@ -328,6 +336,46 @@
       <dependency>
         <groupId>dev.heddle</groupId>
         <artifactId>heddle-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-akka-aspects</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-pekko-aspects</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-trials</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-load</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-containers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-init</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-existing-tests</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-common</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -634,7 +682,8 @@
 
                       <!-- NullAway also checks the packages of the API, which are @NullMarked. -->
                       -Xep:NullAway:ERROR
-                      -XepOpt:NullAway:AnnotatedPackages=dev.heddle.harness,dev.heddle.minimizer,dev.heddle.runner,dev.heddle.frameworks
+                      -XepOpt:NullAway:AnnotatedPackages=dev.heddle.harness,dev.heddle.minimizer,dev.heddle.runner,dev.heddle.services,dev.heddle.frameworks
+                      -XepOpt:NullAway:UnannotatedSubPackages=dev.heddle.services.(init|trials.list|trials.data|trials.explanation)
                       -XepOpt:NullAway:CustomContractAnnotations=dev.heddle.harness.support.Contract
 
                       <!-- These ask for Guava or for Error Prone's annotations, and Heddle depends on neither. -->

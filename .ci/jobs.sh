@@ -47,7 +47,7 @@ suite_of() { # the path of a class file
         checks/conformance/* | checks/containers/* | checks/scoreboard/*) echo conformance ;;
         checks/known-bugs/* | checks/explanations/* | checks/opendaylight*) echo reported-bugs ;;
         checks/*) echo libraries ;;
-        aspects/pekko/*) echo pekko ;;
+        tools/bundles/pekko/*) echo pekko ;;
         examples/order-service/* | */KafkaTest.class) echo kafka ;;
         */RaftInvariantsTest.class) echo product ;;
         examples/* | */dev/heddle/examples/*) echo examples ;;
@@ -70,7 +70,7 @@ job_quick() {
 job_long() {
     build
     step "the native libraries for PostgreSQL"
-    services/postgres/build-libraries "$work" "$(uname -m)"
+    extensions/services/postgres/build-libraries "$work" "$(uname -m)"
     # The profile "checks" selects the tags. The jobs saved-schedules and pekko run the rest of these two suites.
     run_suites 'product pekko'
 }
@@ -209,7 +209,7 @@ job_ways_in() {
 job_postgres() {
     build
     step "searches, repeatability and kills"
-    services/postgres/check
+    extensions/services/postgres/check
 }
 
 # The other jobs use the PostgreSQL of the distribution.
@@ -226,7 +226,7 @@ job_newest_postgres() {
     step "the tests of $("$HEDDLE_POSTGRES/postgres" --version)"
     # Another major version of PostgreSQL takes other steps, so its explanations differ from the saved files. The tests
     # rewrite the files in this copy, and still check the cause that each explanation names.
-    maven_tests -pl services/postgres -am "$ALL_TESTS" -Dmaven.test.failure.ignore -Dexplanations.renew \
+    maven_tests -pl extensions/services/postgres -am "$ALL_TESTS" -Dmaven.test.failure.ignore -Dexplanations.renew \
         -Dtest='dev.heddle.lockstep.*Test,dev.heddle.postgres.*Test,dev.heddle.sql.*Test' \
         -Dsurefire.failIfNoSpecifiedTests=false test
 }

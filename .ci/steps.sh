@@ -73,7 +73,7 @@ maven_tests() { # arguments
 
 # Prints the class files that Surefire takes for tests by default.
 test_classes() {
-    find {*,*/*}/target/test-classes -not -name '*$*' \
+    find {*,*/*,*/*/*}/target/test-classes -not -name '*$*' \
         '(' -name 'Test*.class' -o -name '*Test.class' -o -name '*Tests.class' -o -name '*TestCase.class' ')'
 }
 
@@ -119,7 +119,7 @@ run_builds() { # parts
     if [ ! -d "$repository" ]; then
         step "the plugins for Maven, Gradle and sbt"
         maven -q deploy -Pgradle,sbt -am -Dmaven.test.skip -Dmaven.install.skip \
-            -pl tools/maven-plugin,tools/gradle-plugin,tools/gradle-marker,tools/sbt-plugin,tools/scala,services/kafka \
+            -pl tools/maven-plugin,tools/gradle-plugin,tools/gradle-marker,tools/sbt-plugin,tools/scala,extensions/services/kafka \
             -DaltDeploymentRepository="heddle::file:$repository"
     fi
     version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)

@@ -11,4 +11,19 @@
   <artifactId>heddle-harness</artifactId>
   <name>Heddle: the engine</name>
   <description>The simulated world, its faults, the strategies that explore it, and schedules.</description>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- The toy targets also serve the tests of extensions. A build without tests needs this jar too, to resolve. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><skip>false</skip></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

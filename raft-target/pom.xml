@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-akka</artifactId>
+      <artifactId>heddle-akka-aspects</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>

@@ -39,7 +39,7 @@ jobs:
         run: mvn -B -ntp verify
       - name: The inventory of the JDK, and its rewritten classes
         run: >
-          mvn -B -ntp -pl jvm -am -Dtest=BoundaryTest,RewrittenJdkTest -Dtest.tier=long
+          mvn -B -ntp -pl simulator/jvm -am -Dtest=BoundaryTest,RewrittenJdkTest -Dtest.tier=long
           -Dsurefire.failIfNoSpecifiedTests=false test
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2

@@ -9,9 +9,9 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>heddle-akka</artifactId>
-  <name>Heddle: Akka</name>
-  <description>All that a test of Akka actors needs: the adapter, its aspects, and its part of the API.</description>
+  <artifactId>heddle-akka-aspects</artifactId>
+  <name>Heddle: aspects for Akka</name>
+  <description>The adapter for Akka, its aspects, and its part of the API.</description>
 
   <dependencies>
     <dependency>
@@ -21,11 +21,6 @@
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-aspects</artifactId>
-    </dependency>
-    <!-- Not used by the adapter. It is here so that users need only one dependency. -->
-    <dependency>
-      <groupId>dev.heddle</groupId>
-      <artifactId>heddle-junit</artifactId>
     </dependency>
     <!-- Provided: whoever uses this module brings the Akka under test, of either Scala version. -->
     <dependency>
@@ -62,114 +57,10 @@
       <version>${akka.version}</version>
       <scope>provided</scope>
     </dependency>
-    <dependency>
-      <groupId>com.typesafe.akka</groupId>
-      <artifactId>akka-persistence-typed_${scala.binary.version}</artifactId>
-      <version>${akka.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit-pioneer</groupId>
-      <artifactId>junit-pioneer</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin>
-        <!-- The oldest supported Akka, on the older Scala, for the tests of loading: not on their classpath. -->
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>oldest</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <outputDirectory>${project.build.directory}/oldest</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>com.typesafe.akka</groupId>
-                  <artifactId>akka-actor_2.12</artifactId>
-                  <version>2.6.0</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.scala-lang</groupId>
-                  <artifactId>scala-library</artifactId>
-                  <version>2.12.10</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.typesafe</groupId>
-                  <artifactId>config</artifactId>
-                  <version>1.4.0</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.scala-lang.modules</groupId>
-                  <artifactId>scala-java8-compat_2.12</artifactId>
-                  <version>0.8.0</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <!-- For HookedModulesTest: the other modules that aspects advise. -->
-          <execution>
-            <id>oldest-modules</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <outputDirectory>${project.build.directory}/oldest-modules</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-typed_2.12</artifactId><version>2.6.0</version></artifactItem>
-                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-remote_2.12</artifactId><version>2.6.0</version></artifactItem>
-                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster_2.12</artifactId><version>2.6.0</version></artifactItem>
-                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-coordination_2.12</artifactId><version>2.6.0</version></artifactItem>
-                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-persistence_2.12</artifactId><version>2.6.0</version></artifactItem>
-                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-persistence-typed_2.12</artifactId><version>2.6.0</version></artifactItem>
-                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-stream_2.12</artifactId><version>2.6.0</version></artifactItem>
-                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-protobuf-v3_2.12</artifactId><version>2.6.0</version></artifactItem>
-                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-http-core_2.12</artifactId><version>10.1.11</version></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <!-- For HookedModulesTest: all modules of the newest. -->
-          <execution>
-            <id>newest-modules</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <outputDirectory>${project.build.directory}/newest-modules</outputDirectory>
-              <includeGroupIds>com.typesafe,org.scala-lang,org.reactivestreams</includeGroupIds>
-            </configuration>
-          </execution>
-          <!-- The newest, with typed actors, for tests that run in a process of their own. -->
-          <execution>
-            <id>newest</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <outputDirectory>${project.build.directory}/newest</outputDirectory>
-              <includeArtifactIds>akka-actor_${scala.binary.version},akka-actor-typed_${scala.binary.version},akka-slf4j_${scala.binary.version},config,scala-java8-compat_${scala.binary.version},scala-library</includeArtifactIds>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>dev.aspectj</groupId>
         <artifactId>aspectj-maven-plugin</artifactId>

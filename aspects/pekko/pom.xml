@@ -9,9 +9,9 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>heddle-pekko</artifactId>
-  <name>Heddle: Pekko</name>
-  <description>All that a test of Pekko actors needs. The build translates its sources from those of heddle-akka.</description>
+  <artifactId>heddle-pekko-aspects</artifactId>
+  <name>Heddle: aspects for Pekko</name>
+  <description>The adapter for Pekko, its aspects, and its part of the API. The build translates them from those for Akka.</description>
 
   <dependencies>
     <dependency>
@@ -21,11 +21,6 @@
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-aspects</artifactId>
-    </dependency>
-    <!-- Not used by the adapter. It is here so that users need only one dependency. -->
-    <dependency>
-      <groupId>dev.heddle</groupId>
-      <artifactId>heddle-junit</artifactId>
     </dependency>
     <!-- Provided: whoever uses this module brings the Pekko under test, of either Scala version. -->
     <dependency>
@@ -69,12 +64,6 @@
       <version>${pekko.version}</version>
       <scope>provided</scope>
     </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
-      <version>${pekko.version}</version>
-      <scope>test</scope>
-    </dependency>
     <!-- An aspect mentions Akka's bridge between futures. -->
     <dependency>
       <groupId>org.scala-lang.modules</groupId>
@@ -82,124 +71,15 @@
       <version>1.0.0</version>
       <scope>provided</scope>
     </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit-pioneer</groupId>
-      <artifactId>junit-pioneer</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <properties>
-    <!-- The tests are those of heddle-akka, so the quick tier repeats only a few. -->
-    <test.tier>each-library</test.tier>
     <translated>${project.build.directory}/generated-sources/pekko</translated>
   </properties>
 
   <build>
     <sourceDirectory>${translated}/main/java</sourceDirectory>
-    <testSourceDirectory>${translated}/test/java</testSourceDirectory>
     <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- pekko-persistence-query is older than the other modules. -->
-            <pekko.fail-mixed-versions>false</pekko.fail-mixed-versions>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <!-- For OwnLibraryTest: the newest Pekko, and the oldest that is supported, on Scala 3. -->
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>newest</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <outputDirectory>${project.build.directory}/newest</outputDirectory>
-              <includeScope>provided</includeScope>
-              <includeGroupIds>org.apache.pekko,com.typesafe,org.scala-lang</includeGroupIds>
-              <excludeArtifactIds>pekko-persistence-query_${scala.binary.version}</excludeArtifactIds>
-            </configuration>
-          </execution>
-          <!-- For HookedModulesTest: the oldest version of each module that aspects advise. -->
-          <execution>
-            <id>oldest-modules</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <outputDirectory>${project.build.directory}/oldest-modules</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-actor_2.13</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_2.13</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-remote_2.13</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster_2.13</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-coordination_2.13</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-persistence_2.13</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-persistence-typed_2.13</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-stream_2.13</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-protobuf-v3_2.13</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-http-core_2.13</artifactId><version>1.0.1</version></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <execution>
-            <id>oldest</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <outputDirectory>${project.build.directory}/oldest</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.apache.pekko</groupId>
-                  <artifactId>pekko-actor_3</artifactId>
-                  <version>1.0.3</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.pekko</groupId>
-                  <artifactId>pekko-actor-typed_3</artifactId>
-                  <version>1.0.3</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.pekko</groupId>
-                  <artifactId>pekko-slf4j_3</artifactId>
-                  <version>1.0.3</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.scala-lang</groupId>
-                  <artifactId>scala3-library_3</artifactId>
-                  <version>3.3.3</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.scala-lang</groupId>
-                  <artifactId>scala-library</artifactId>
-                  <version>2.13.12</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.typesafe</groupId>
-                  <artifactId>config</artifactId>
-                  <version>1.4.3</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
@@ -209,31 +89,10 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <filterchain id="pekko">
-                  <tokenfilter>
-                    <!-- Heddle's own packages. -->
-                    <replaceregex pattern="(dev\.heddle\.(api\.)?)akka" replace="\1pekko" flags="g"/>
-                    <!-- The jars of the tests. -->
-                    <replaceregex pattern="\bakka-(?=[a-z(|])" replace="pekko-" flags="g"/>
-                    <!-- Keys and addresses. -->
-                    <replaceregex pattern="\{akka\." replace="{pekko." flags="g"/>
-                    <replaceregex pattern="\bakka(?= \{|://|\.[a-z.-]+ [={])" replace="pekko" flags="g"/>
-                    <replaceregex pattern="&quot;akka&quot;" replace="&quot;pekko&quot;" flags="g"/>
-                    <!-- Packages, also in the names that Scala generates. -->
-                    <replaceregex pattern="(^|[^\w.{])akka\.(?=\w|\.|&quot;)" replace="\1org.apache.pekko." flags="g"/>
-                    <replaceregex pattern="([&quot;.])akka\$" replace="\1org$apache$pekko$" flags="g"/>
-                    <!-- Words in messages. -->
-                    <replaceregex pattern="\bAkka\b" replace="Pekko" flags="g"/>
-                  </tokenfilter>
-                </filterchain>
-                <!-- Files may have been removed. Those that stay keep their time, and are not compiled again. -->
-                <delete dir="${translated}" quiet="true"/>
-                <copy todir="${translated}" encoding="UTF-8" preservelastmodified="true" includeemptydirs="false">
-                  <!-- The excluded tests are about the jars of certain versions, and about JUnit. -->
-                  <fileset dir="${project.basedir}/../akka/src" excludes="test/**/loading/** test/**/trial/**"/>
-                  <filtermapper><replacestring from="akka" to="pekko"/></filtermapper>
-                  <filterchain refid="pekko"/>
-                </copy>
+                <ant antfile="${maven.multiModuleProjectDirectory}/aspects/pekko/translate.xml">
+                  <property name="original" location="${project.basedir}/../akka/src"/>
+                  <property name="translated" location="${translated}"/>
+                </ant>
               </target>
             </configuration>
           </execution>
@@ -251,14 +110,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>checks</id>
-      <properties>
-        <!-- The rest of the quick tests. ".ci/run pekko" runs the long tests. -->
-        <test.tier>!long &amp; !each-library</test.tier>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-runner</artifactId>
+      <artifactId>heddle-common</artifactId>
     </dependency>
   </dependencies>
 </project>

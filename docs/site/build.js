@@ -7,8 +7,8 @@ import { allPages, brokenLinksOf, filesBelow, linksOf, read, root } from './page
 
 const PAGES = 'docs/site/target/pages'
 const HTML = 'docs/site/target/html'
-const API_SOURCES = ['api/src/main/java', 'runner/src/main/java', 'tools/junit/src/main/java', 'services/kafka/src/main/java',
-  'services/postgres/src/main/java', 'services/http/src/main/java', 'services/jdbc/src/main/java',
+const API_SOURCES = ['simulator/api/src/main/java', 'tools/common/src/main/java', 'tools/junit/src/main/java', 'extensions/services/kafka/src/main/java',
+  'extensions/services/postgres/src/main/java', 'extensions/services/http/src/main/java', 'extensions/services/jdbc/src/main/java',
   'aspects/akka/src/main/java', 'aspects/pekko/target/generated-sources/pekko/main/java']
 const API_PACKAGES = ['', '.api', '.api.experimental', '.api.fuzz', '.api.http', '.api.jdbc',
   '.api.akka', '.api.pekko', '.api.kafka', '.api.postgres', '.junit']
@@ -44,10 +44,10 @@ function stage(page, published) {
 }
 
 function writeJavadoc() {
-  run('mvn', ['-B', '-q', '-Dmaven.test.skip', '-pl', 'aspects/akka,aspects/pekko,services/kafka,services/postgres',
+  run('mvn', ['-B', '-q', '-Dmaven.test.skip', '-pl', 'aspects/akka,aspects/pekko,extensions/services/kafka,extensions/services/postgres',
     '-am', 'package',
     'dependency:build-classpath', '-Dmdep.outputFile=target/class-path.txt'])
-  const classPath = ['aspects/akka', 'aspects/pekko', 'services/kafka', 'services/postgres', 'tools/junit']
+  const classPath = ['aspects/akka', 'aspects/pekko', 'extensions/services/kafka', 'extensions/services/postgres', 'tools/junit']
     .flatMap(module => [`${module}/target/classes`, read(`${module}/target/class-path.txt`)])
   const files = API_SOURCES.flatMap(directory => filesBelow(directory, '.java'))
     .filter(file => API_PACKAGES.some(name => read(file).includes(`package dev.heddle${name};`)))

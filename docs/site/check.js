@@ -11,7 +11,7 @@ const ATTRIBUTES = ['exit', 'file', 'from', 'in', 'installs', 'output', 'package
 const DATA_LANGUAGES = ['diff', 'dockerfile', 'ebnf', 'hocon', 'json', 'properties', 'text', 'yaml']
 const COMMAND = /^(\$ |(\.\/)?(heddle [a-z-]|gradlew? )|(mvn|sbt|javac?) )/m
 const COMMAND_TIMEOUT_MILLIS = 30 * 60_000
-const CLASS_PATH = ['tools/cli/target/heddle-api.jar', 'tools/cli/target/heddle-api-pekko.jar', 'services/kafka/target/classes',
+const CLASS_PATH = ['tools/cli/target/heddle-api.jar', 'tools/cli/target/heddle-api-pekko.jar', 'extensions/services/kafka/target/classes',
   'examples/cluster/target/classes', 'examples/cluster/target/lib/*', 'examples/existing-tests/target/lib/*',
   'tools/cli/target/heddle.jar']
 const IMPORTS = ['dev.heddle', 'dev.heddle.api', 'dev.heddle.api.kafka', 'dev.heddle.api.pekko', 'dev.heddle.api.postgres',

@@ -66,8 +66,8 @@ is_stale() {
     ! is_unfinished || return 0
     [ -f "$last" ] && [ -z "$(find "$jar" -newer "$last")" ] || return 0
     if [ -f "$built" ]; then reference=$built; else reference=$jar; fi
-    [ -n "$(find "$root/pom.xml" "$root"/*/pom.xml "$root"/*/*/pom.xml \
-        "$root"/*/src/main "$root"/*/*/src/main -newer "$reference" 2>/dev/null | head -n 1)" ]
+    [ -n "$(find "$root/pom.xml" "$root"/*/pom.xml "$root"/*/*/pom.xml "$root"/*/*/*/pom.xml \
+        "$root"/*/src/main "$root"/*/*/src/main "$root"/*/*/*/src/main -newer "$reference" 2>/dev/null | head -n 1)" ]
 }
 
 can_write() {
@@ -104,7 +104,8 @@ build() {
     printf 'heddle: building; this takes about a minute, and longer if Maven has to download (log: %s)\n' "$log" >&2
     if is_unfinished && ! grep -q 'COMPILATION ERROR' "$log" 2>/dev/null; then
         # Maven would take these files for up to date.
-        find "$root"/*/target "$root"/*/*/target -type f -newer "$built.new" -exec rm -f {} + 2>/dev/null || :
+        find "$root"/*/target "$root"/*/*/target "$root"/*/*/*/target -type f -newer "$built.new" \
+            -exec rm -f {} + 2>/dev/null || :
     fi
     # Take the timestamp first, so that edits during the build trigger a rebuild.
     : > "$built.new"

@@ -42,26 +42,15 @@
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-runner</artifactId>
+      <artifactId>heddle-common</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
-      <artifactId>heddle-requests</artifactId>
+      <artifactId>heddle-init</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-postgres</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.heddle</groupId>
-      <artifactId>heddle-documents</artifactId>
-      <version>${project.version}</version>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe</groupId>
-      <artifactId>config</artifactId>
-      <version>1.4.10</version>
     </dependency>
     <!-- Mockito finds the instrumentation through this copy, which is not relocated; see Agent. -->
     <dependency>
@@ -265,6 +254,9 @@
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/heddle/extension.xml</resource>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.heddle.cli.Main</mainClass>
                   <manifestEntries>
@@ -340,13 +332,13 @@
                   </sequential>
                 </macrodef>
                 <api name="heddle-api">
-                  <fileset dir="${root}/api/target/classes" includes="dev/**"/>
-                  <fileset dir="${root}/services/http/target/classes" includes="dev/heddle/api/**"/>
-                  <fileset dir="${root}/services/jdbc/target/classes" includes="dev/heddle/api/**"/>
-                  <fileset dir="${root}/runner/target/classes" includes="dev/heddle/Heddle.class"/>
+                  <fileset dir="${root}/simulator/api/target/classes" includes="dev/**"/>
+                  <fileset dir="${root}/extensions/services/http/target/classes" includes="dev/heddle/api/**"/>
+                  <fileset dir="${root}/extensions/services/jdbc/target/classes" includes="dev/heddle/api/**"/>
+                  <fileset dir="${root}/tools/common/target/classes" includes="dev/heddle/Heddle.class"/>
                   <fileset dir="${root}/tools/junit/target/classes" includes="dev/**"/>
                   <!-- For those who write an Invariant. -->
-                  <fileset dir="${root}/system/target/classes" includes="**/Invariants.class"/>
+                  <fileset dir="${root}/simulator/scenarios/target/classes" includes="**/Invariants.class"/>
                   <fileset dir="${root}/harness/target/classes" includes="dev/**"/>
                   <fileset dir="${root}/invariants/general/target/classes" includes="dev/**"/>
                   <fileset dir="${root}/invariants/raft/target/classes" includes="dev/**"/>

@@ -4,8 +4,8 @@
   <formats><format>tar.gz</format></formats>
   <files>
     <file><source>../../heddle</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
-    <file><source>../../services/kafka/target/heddle-kafka.jar</source><outputDirectory>lib</outputDirectory></file>
-    <file><source>../../services/postgres/target/heddle-postgres.jar</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>../../extensions/services/kafka/target/heddle-kafka.jar</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>../../extensions/services/postgres/target/heddle-postgres.jar</source><outputDirectory>lib</outputDirectory></file>
     <file><source>../../CHANGELOG.md</source></file>
     <file><source>../../LICENSE</source></file>
     <file><source>../../NOTICE</source></file>

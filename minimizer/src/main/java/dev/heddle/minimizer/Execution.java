@@ -1,10 +1,10 @@
 package dev.heddle.minimizer;
 
 import dev.heddle.harness.inject.command.Load;
-import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScriptLine;
 import dev.heddle.harness.support.text.Quantity;
 import java.util.Collections;
 import java.util.List;
@@ -43,7 +43,13 @@ public record Execution(
     }
 
     boolean isScript() {
-        return Script.isScript(events());
+        return schedule.isScript();
+    }
+
+    /** Returns true for a script whose service keeps nothing in memory. */
+    boolean isStatelessScript() {
+        return events().stream()
+                .anyMatch(event -> event instanceof ScriptLine line && line.word() == ScriptLine.Keyword.STATE);
     }
 
     boolean hasLoad() {

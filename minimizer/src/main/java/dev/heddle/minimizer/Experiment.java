@@ -1,6 +1,7 @@
 package dev.heddle.minimizer;
 
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
 import java.util.List;
@@ -17,6 +18,11 @@ public interface Experiment extends AutoCloseable {
      */
     @Nullable
     Execution run(Candidate candidate);
+
+    /** Returns the scripts that lack one part of a {@linkplain Schedule#isScript script}. */
+    default List<Schedule> smaller(Schedule script) {
+        return List.of();
+    }
 
     /** Returns the error in the scenario's own code that has kept the last candidate from being judged, if any. */
     default Optional<HookError> hookError() {

@@ -104,15 +104,27 @@ public final class LocalSearch {
         return other == null ? null : reduce(other, Reductions::of);
     }
 
+    private List<Reduction> affordable(Execution current, Function<Execution, List<Reduction>> reductions) {
+        boolean isExpensive = options.isExpensive(current);
+        if (!current.isScript()) {
+            return isExpensive ? Reductions.essential(current) : reductions.apply(current);
+        }
+        // The search has tried those of a stateless service, with restored rows instead of new starts.
+        boolean wereTried = isExpensive && current.isStatelessScript();
+        return wereTried ? List.of() : List.of(Reduction.ofWhole(this::smallerScripts));
+    }
+
+    private Stream<Candidate> smallerScripts(Execution script) {
+        return experiment.smaller(script.schedule()).stream().map(smaller -> Candidate.of(script, smaller.events()));
+    }
+
     /** Applies reductions until none of them finds a smaller execution. */
     private Execution reduce(Execution start, Function<Execution, List<Reduction>> reductions) {
         Execution current = start;
         Execution before;
         do {
             before = current;
-            List<Reduction> affordable =
-                    options.isExpensive(current) ? Reductions.essential(current) : reductions.apply(current);
-            for (Reduction reduction : affordable) {
+            for (Reduction reduction : affordable(current, reductions)) {
                 // Late events come first, because they have fewer consequences.
                 int index = current.events().size() - 1;
                 while (index >= 0 && !isOver()) {
@@ -249,7 +261,7 @@ public final class LocalSearch {
     /** Returns true if all single removals from the result were tried, and none of them reproduces the violation. */
     private boolean isOneMinimal() {
         if (best.isScript()) {
-            return Reductions.ofScript(best).allMatch(rejected::contains);
+            return smallerScripts(best).allMatch(rejected::contains);
         }
         return IntStream.range(0, best.events().size()).boxed().flatMap(index -> Reductions.single(best, index))
                 .allMatch(rejected::contains);

@@ -5,7 +5,6 @@ import dev.heddle.harness.inject.fault.PartitionFault;
 import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.inject.phase.NextRound;
-import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.run.replay.Renaming;
 import dev.heddle.harness.run.replay.ScheduleReplay;
 import dev.heddle.harness.schedule.Event;
@@ -36,18 +35,11 @@ final class Reductions {
 
     /** Returns the reductions for an expensive execution. They keep its nodes, and the severity of its faults. */
     static List<Reduction> essential(Execution execution) {
-        if (execution.isScript() && Script.of(execution.events()).stateless()) {
-            // The search has tried them, with restored rows instead of new starts.
-            return List.of();
-        }
         return of(execution, (current, index) -> Stream.empty(),
                 (current, index) -> current.events().get(index).faultFree() ? milder(current, index) : Stream.empty());
     }
 
     private static List<Reduction> of(Execution execution, Reduction fewerNodes, Reduction milderEvents) {
-        if (execution.isScript()) {
-            return List.of(Reduction.ofWhole(Reductions::ofScript));
-        }
         if (execution.hasLoad()) {
             return LoadReductions.ALL;
         }
@@ -59,11 +51,6 @@ final class Reductions {
         }
         all.addAll(List.of(Reductions::single, Reductions::earlier, milderEvents));
         return all;
-    }
-
-    /** Removes one kind of request from a script. */
-    static Stream<Candidate> ofScript(Execution current) {
-        return Script.of(current.events()).reductions().stream().map(script -> Candidate.of(current, script.events()));
     }
 
     /** Replaces a recovery phase with its events, so that other reductions can remove them. */

@@ -13,6 +13,7 @@ import dev.heddle.harness.search.TimeBudget;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.ScenarioSource;
+import dev.heddle.runner.embedded.Extensions;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +43,7 @@ final class HeddleRunner implements AutoCloseable {
         this.library = library;
         this.minExecutions = minExecutions;
         scenario = library.packageName() + ".SimulatedRun";
-        source = new ScenarioSource(scenario, TargetClassPath.parseClassPath(library.classPath()));
+        source = new ScenarioSource(scenario, TargetClassPath.parseClassPath(library.classPath()), Extensions.ALL);
         observed = new RecordedCounts(library);
     }
 

@@ -27,7 +27,7 @@ class ComposeTest extends ContainerCheck {
     @Test
     void version2WithKafka() throws Exception {
         String output = heddle(13, "test Composed* NeedsRealCompose --executions 2",
-                VERSION_2 + File.pathSeparator + "../../services/kafka/target/heddle-kafka.jar");
+                VERSION_2 + File.pathSeparator + "../../extensions/services/kafka/target/heddle-kafka.jar");
         assertSays(output, REFUSALS);
         assertSays(output, "9 unsupported, 4 passed");
     }

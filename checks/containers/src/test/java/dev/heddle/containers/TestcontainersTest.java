@@ -34,7 +34,7 @@ class TestcontainersTest extends ContainerCheck {
     @Test
     void version2RunsWithKafka() throws Exception {
         String output = heddle(13, "test With* NeedsDocker --executions 1",
-                VERSION_2 + File.pathSeparator + "../../services/kafka/target/heddle-kafka.jar");
+                VERSION_2 + File.pathSeparator + "../../extensions/services/kafka/target/heddle-kafka.jar");
         assertSays(output, REFUSALS);
         assertSays(output, "13 unsupported, 8 passed", "SASL or TLS",
                 "replaced the image apache/kafka:3.8.0 with Kafka");
@@ -49,7 +49,7 @@ class TestcontainersTest extends ContainerCheck {
     @Test
     void aComposeFileCannotReachTheHost() throws Exception {
         String output = heddle(13, "test LeavesProject --executions 1",
-                VERSION_2 + File.pathSeparator + "../../services/kafka/target/heddle-kafka.jar");
+                VERSION_2 + File.pathSeparator + "../../extensions/services/kafka/target/heddle-kafka.jar");
         assertSays(output.replaceAll("\\s+", " "), "4 unsupported", "hosts, whose real path is outside",
                 "passwd, whose real path is outside", "which starts a program", "config providers");
     }

@@ -10,6 +10,7 @@ import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.ScenarioSource;
+import dev.heddle.runner.embedded.Extensions;
 import dev.heddle.runner.suite.TestClassPath;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ public final class SavedSchedules implements AutoCloseable {
     }
 
     public ResolvedTarget open(Header header) {
-        return ResolvedTarget.open(new ScenarioSource(header.target(), classPath, spare), header, "");
+        return ResolvedTarget.open(new ScenarioSource(header.target(), classPath, Extensions.ALL, spare), header, "");
     }
 
     /**

@@ -251,7 +251,8 @@ public final class Scoreboard {
 
     private BugTable table(Path checkout) throws IOException {
         // In the baseline checkout, the Kafka module is at the top level.
-        Path kafka = checkout.resolve(Files.exists(checkout.resolve("kafka/pom.xml")) ? "kafka" : "services/kafka");
+        Path kafka = checkout
+                .resolve(Files.exists(checkout.resolve("kafka/pom.xml")) ? "kafka" : "extensions/services/kafka");
         return BugTable.parse(Files.readString(directory.resolve("bugs.txt")),
                 kafka.resolve("target/heddle-kafka.jar").toString());
     }

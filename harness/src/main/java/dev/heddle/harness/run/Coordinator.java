@@ -3,14 +3,12 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.inject.command.LoadRequests;
 import dev.heddle.harness.inject.command.WorkloadSample;
 import dev.heddle.harness.inject.fault.HitCalls;
-import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitors;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.health.RecurrenceWatch;
-import dev.heddle.harness.run.load.LoadWatch;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.Census;
@@ -47,6 +45,7 @@ public final class Coordinator implements AutoCloseable {
     private final RunOptions options;
     private final World world;
     private final Monitors monitors;
+    private final List<Judge> judges;
     private final PhaseDriver driver;
     private final List<Invariant> invariants;
     private final StepCounter stepCounter;
@@ -54,7 +53,7 @@ public final class Coordinator implements AutoCloseable {
     /** The coordinator that runs references, once one has been needed. */
     private volatile Optional<Coordinator> referenceCoordinator = Optional.empty();
 
-    private Optional<Script> script = Optional.empty();
+    private Optional<Strategy.Scripted> script = Optional.empty();
     private Optional<RecurrenceWatch> recurrenceWatch = Optional.empty();
     private BooleanSupplier cancellation = () -> false;
     private String lastFinding = "";
@@ -97,11 +96,10 @@ public final class Coordinator implements AutoCloseable {
         world.census().enable(checks(Census.INVARIANT));
         monitors = new Monitors(invariants.stream().filter(invariant -> !(invariant instanceof SelfCheck)).toList(),
                 new MonitoredWorld(world, target));
+        judges = target.newJudges(this);
         driver = new PhaseDriver(target, options, world, monitors);
+        driver.watchLoadsWith(judges);
         world.load().sendBy(new LoadRequests(world, target.workload()));
-        if (checks(SelfCheck.RECOVERS_UNDER_LOAD.id())) {
-            driver.checkLoad();
-        }
         open();
     }
 
@@ -157,7 +155,7 @@ public final class Coordinator implements AutoCloseable {
                 return new Outcome.Unsupported(Objects.requireNonNull(world.uncontrolled()));
             }
             prepare(seed, position);
-            script = strategy instanceof Strategy.Scripted scripted ? Optional.of(scripted.script()) : Optional.empty();
+            script = strategy instanceof Strategy.Scripted scripted ? Optional.of(scripted) : Optional.empty();
             world.log().record(listener.recordsLog());
             listener.begins(world);
             driver.begin(system, strategy);
@@ -337,8 +335,18 @@ public final class Coordinator implements AutoCloseable {
         return referenceCoordinator.get();
     }
 
-    /** Returns the script that the last execution has played, if any. */
-    public Optional<Script> script() {
+    /** Returns the judges of the target's extensions, in the order in which their findings count. */
+    public List<Judge> judges() {
+        return judges;
+    }
+
+    /** Returns the judge of the given class, which the target must have. */
+    public <J extends Judge> J judge(Class<J> type) {
+        return judges.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
+    }
+
+    /** Returns the strategy of the last execution, if that has played a script. */
+    public Optional<Strategy.Scripted> script() {
         return script;
     }
 
@@ -347,9 +355,9 @@ public final class Coordinator implements AutoCloseable {
         return recurrenceWatch.map(RecurrenceWatch::recurring).orElse(List.of());
     }
 
-    /** Returns the judge of the last execution's load, if it had one. */
-    public Optional<LoadWatch> loadWatch() {
-        return driver.loadWatch();
+    /** Returns the gate of the last execution's load, if it had one. */
+    public Optional<LoadGate> loadGate() {
+        return driver.loadGate();
     }
 
     /** Returns the reason why the last execution ended. */
@@ -406,7 +414,7 @@ public final class Coordinator implements AutoCloseable {
         List<Event> events = new HitCalls(world)
                 .addTo(RecordedEvents.inSimulatedTime(world.history(), world.phases().current(), elapsedNanos));
         return RecordedEvents.withLoadUntil(events,
-                loadWatch().map(LoadWatch::neededUntilNanos).orElse(world.nowNanos()));
+                loadGate().map(LoadGate::neededUntilNanos).orElse(world.nowNanos()));
     }
 
     /** Returns a violation of the current execution, with its {@linkplain TargetSystem#attribute cause}. */

@@ -4,7 +4,6 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Monitors;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.run.load.LoadWatch;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.world.BlockedJob;
@@ -33,10 +32,10 @@ final class PhaseDriver {
     private Strategy strategy;
     private RecoveryPhaseStrategy recovery;
     private Optional<Predicate<Cluster>> readiness = Optional.empty();
-    private boolean checksLoad;
+    private List<Judge> judges = List.of();
 
-    /** The judge of the execution's load, once one that the scenario states has begun. */
-    private Optional<LoadWatch> loadWatch = Optional.empty();
+    /** The gate of the execution's load, once one that a judge watches has begun. */
+    private Optional<LoadGate> loadGate = Optional.empty();
 
     /** True if nothing is left to do, although a handler is still waiting. */
     private boolean stuck;
@@ -50,8 +49,8 @@ final class PhaseDriver {
     }
 
     /** Lets the recovery under a load be judged, in all executions. */
-    void checkLoad() {
-        checksLoad = true;
+    void watchLoadsWith(List<Judge> all) {
+        judges = all;
     }
 
     /** Begins an execution. The strategy chooses all steps except those of recovery phases. */
@@ -59,8 +58,8 @@ final class PhaseDriver {
     void begin(TargetSystem newSystem, Strategy newStrategy) {
         system = newSystem;
         strategy = newStrategy;
-        recovery = new RecoveryPhaseStrategy(target.workload(), monitors.goals(), this::loadWatch);
-        loadWatch = Optional.empty();
+        recovery = new RecoveryPhaseStrategy(target.workload(), monitors.goals(), this::loadGate);
+        loadGate = Optional.empty();
         readiness = target.newReadiness();
         stuck = false;
         if (readiness.isEmpty() && system.hasStarted()) {
@@ -131,15 +130,14 @@ final class PhaseDriver {
         if (phases.lastStepBeganNextRound()) {
             monitors.nextRound();
         }
-        if (checksLoad && loadWatch.isEmpty() && world.load().flow().isPresent()) {
-            loadWatch = target.workload().load()
-                    .map(load -> new LoadWatch(world, world.load().flow().get(), load.goal()));
+        if (loadGate.isEmpty() && world.load().flow().isPresent()) {
+            loadGate = judges.stream().flatMap(judge -> judge.watch(world.load().flow().get()).stream()).findFirst();
         }
-        loadWatch.ifPresent(LoadWatch::stepEnded);
+        loadGate.ifPresent(LoadGate::stepEnded);
     }
 
-    Optional<LoadWatch> loadWatch() {
-        return loadWatch;
+    Optional<LoadGate> loadGate() {
+        return loadGate;
     }
 
     /** Runs the final checks of a round that is over. Returns null if they pass. */

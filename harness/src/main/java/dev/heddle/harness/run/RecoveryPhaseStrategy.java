@@ -4,7 +4,6 @@ import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.invariant.Goal;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.run.load.LoadWatch;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Timer;
@@ -54,7 +53,7 @@ final class RecoveryPhaseStrategy implements Strategy {
     private final RecoveryStarts starts = new RecoveryStarts();
     private final RecoveryProbes probes;
     private final List<Goal> goals;
-    private final Supplier<Optional<LoadWatch>> loadWatch;
+    private final Supplier<Optional<LoadGate>> loadGate;
     private final List<LastingGoal> lasting = new ArrayList<>();
     private final List<Goal> met = new ArrayList<>();
     private Stage stage = Stage.NEW;
@@ -66,13 +65,13 @@ final class RecoveryPhaseStrategy implements Strategy {
     private boolean completed;
     private @Nullable Violation missed;
 
-    /** @param loadWatch returns the judge of the execution's load, if it has one */
-    RecoveryPhaseStrategy(Workload workload, List<Goal> goals, Supplier<Optional<LoadWatch>> loadWatch) {
-        this(new RecoveryProbes(workload, 0), goals, loadWatch);
+    /** @param loadGate returns the gate of the execution's load, if it has one */
+    RecoveryPhaseStrategy(Workload workload, List<Goal> goals, Supplier<Optional<LoadGate>> loadGate) {
+        this(new RecoveryProbes(workload, 0), goals, loadGate);
     }
 
-    private RecoveryPhaseStrategy(RecoveryProbes probes, List<Goal> goals, Supplier<Optional<LoadWatch>> loadWatch) {
-        this.loadWatch = loadWatch;
+    private RecoveryPhaseStrategy(RecoveryProbes probes, List<Goal> goals, Supplier<Optional<LoadGate>> loadGate) {
+        this.loadGate = loadGate;
         this.probes = probes;
         this.goals = goals;
     }
@@ -142,7 +141,7 @@ final class RecoveryPhaseStrategy implements Strategy {
         if (hasLoad) {
             stage = Stage.UNDER_LOAD;
             starts.backlogIsOver();
-            loadWatch.get().ifPresent(LoadWatch::faultsAreOver);
+            loadGate.get().ifPresent(LoadGate::faultsAreOver);
             return underLoad(world);
         }
         startDeadlines(world);
@@ -171,11 +170,11 @@ final class RecoveryPhaseStrategy implements Strategy {
 
     /** Returns the next step under load, or null if the system has not kept up, so that its backlog is endless. */
     private @Nullable Action underLoad(World world) {
-        Optional<LoadWatch.Result> result = loadWatch.get().map(LoadWatch::judge);
-        if (result.filter(LoadWatch.Result::endsExecution).isPresent()) {
+        Optional<LoadGate.Recovery> result = loadGate.get().map(LoadGate::recovery);
+        if (result.filter(LoadGate.Recovery.HOPELESS::equals).isPresent()) {
             return null;
         }
-        boolean goesOn = result.map(LoadWatch.Result.OPEN::equals).orElseGet(() -> lastsWithoutJudge(world));
+        boolean goesOn = result.map(LoadGate.Recovery.OPEN::equals).orElseGet(() -> lastsWithoutJudge(world));
         if (goesOn) {
             return world.time().next();
         }

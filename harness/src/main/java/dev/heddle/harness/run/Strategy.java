@@ -1,8 +1,9 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A policy that decides, step by step, what happens next in one execution. */
@@ -16,6 +17,6 @@ public interface Strategy {
 
     /** A strategy that plays a script, which then is the schedule of its execution. */
     interface Scripted extends WithOwnLimits {
-        Script script();
+        List<Event> events();
     }
 }

@@ -98,6 +98,11 @@ public interface Target {
         return Optional.empty();
     }
 
+    /** Returns the judges that the target's extensions add to a coordinator. */
+    default List<Judge> newJudges(Coordinator coordinator) {
+        return List.of();
+    }
+
     /** Opens a new system in {@code world}. It runs only on the calling thread. */
     TargetSystem open(World world);
 

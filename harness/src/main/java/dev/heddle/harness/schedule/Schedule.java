@@ -9,6 +9,11 @@ public record Schedule(Header header, List<Event> events) {
         events = List.copyOf(events);
     }
 
+    /** Returns true if the schedule lists requests instead of steps, so that only an extension can follow it. */
+    public boolean isScript() {
+        return events.stream().anyMatch(ScriptLine.class::isInstance);
+    }
+
     /** Returns the number of messages, timers and tasks delivered to actors, including boots. */
     public int deliveries() {
         return (int) events.stream().filter(e -> e instanceof Event.Delivery).count();

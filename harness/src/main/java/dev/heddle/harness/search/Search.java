@@ -10,6 +10,7 @@ import dev.heddle.harness.search.ledger.FailureHistory;
 import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.search.plan.PlanOptions;
 import dev.heddle.harness.search.plan.Planners;
+import dev.heddle.harness.search.plan.SearchExtension;
 import dev.heddle.harness.search.plan.random.MissingEvidence;
 import dev.heddle.harness.search.trial.Planner;
 import dev.heddle.harness.search.trial.Priority;
@@ -59,6 +60,7 @@ public final class Search {
     private volatile JobQueue.Order order = JobQueue.Order.BY_NUMBER;
     private Predicate<String> accepted = signature -> false;
     private Function<Tally, MissingEvidence> missing = tally -> MissingEvidence.NONE;
+    private List<SearchExtension> extensions = List.of();
     private Predicate<String> mustStart = process -> false;
     private Predicate<Tally> mayFindMore = tally -> true;
     private ExecutionProfiler profiler = ExecutionProfiler.silent();
@@ -106,6 +108,12 @@ public final class Search {
      */
     public Search accepting(Predicate<String> signatures) {
         accepted = signatures;
+        return this;
+    }
+
+    /** Adds the trials of some extensions to the random executions. Call this before {@link #run}. */
+    public Search extendedBy(List<? extends SearchExtension> all) {
+        extensions = List.copyOf(all);
         return this;
     }
 
@@ -236,7 +244,8 @@ public final class Search {
         if (planners.isEmpty()) {
             PlanOptions.Conditions conditions =
                     new PlanOptions.Conditions(queue.isLocal(), options.dependsOnTime(), options.keepGoing());
-            PlanOptions plan = new PlanOptions(options.settings(), options.run(), options.header().seed(), conditions);
+            PlanOptions plan =
+                    new PlanOptions(options.settings(), options.run(), options.header().seed(), conditions, extensions);
             order = orderFor(target);
             planners = Planners.of(target, plan, () -> missing.apply(tallies.first()),
                     () -> tallies.running().statistics().history());

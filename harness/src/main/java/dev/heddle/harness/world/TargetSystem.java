@@ -94,8 +94,8 @@ public interface TargetSystem extends AutoCloseable {
         return null;
     }
 
-    /** Returns this execution's client for the scenario's list of requests, if it has one. */
-    default Optional<ListSession> listSession() {
+    /** Returns the object of the given type that an extension has attached to this system, if there is one. */
+    default <T> Optional<T> attachment(Class<T> type) {
         return Optional.empty();
     }
 

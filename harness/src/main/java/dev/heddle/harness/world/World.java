@@ -485,9 +485,9 @@ public final class World {
         return exceptions;
     }
 
-    /** See {@link TargetSystem#listSession}. */
-    public Optional<ListSession> listSession() {
-        return system.listSession();
+    /** See {@link TargetSystem#attachment}. */
+    public <T> Optional<T> attachment(Class<T> type) {
+        return system.attachment(type);
     }
 
     /** Returns true if a message, timer or task is still pending. */

@@ -3,7 +3,6 @@ package dev.heddle.minimizer.engine;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.phase.BeginRecovery;
-import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
@@ -18,6 +17,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.schedule.event.CallId;
+import dev.heddle.harness.search.plan.SearchExtension;
 import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.harness.search.watchdog.Heartbeat;
 import dev.heddle.harness.search.watchdog.Watchdog;
@@ -66,6 +66,7 @@ public final class EngineExperiment implements Experiment {
     private long passingSteps;
     private Optional<HookError> hookError = Optional.empty();
     private int retimings;
+    private List<SearchExtension> extensions = List.of();
     private Predicate<Command> plausible = command -> true;
 
     /**
@@ -95,6 +96,17 @@ public final class EngineExperiment implements Experiment {
         return this;
     }
 
+    /** Lets some extensions reduce their scripts. Returns this experiment. */
+    public EngineExperiment extendedBy(List<? extends SearchExtension> all) {
+        extensions = List.copyOf(all);
+        return this;
+    }
+
+    @Override
+    public List<Schedule> smaller(Schedule script) {
+        return extensions.stream().flatMap(extension -> extension.smaller(script).stream()).toList();
+    }
+
     private static Stream<Command> commands(Schedule schedule) {
         return schedule.events().stream().map(At::plain).filter(Command.class::isInstance).map(Command.class::cast)
                 .filter(command -> !command.client().equals(Workload.PROBER));
@@ -106,7 +118,7 @@ public final class EngineExperiment implements Experiment {
         replay = new GuidedReplay(candidate);
         passingSteps = 0;
         hookError = Optional.empty();
-        if (Script.isScript(schedule.events())) {
+        if (schedule.isScript()) {
             return runScript(schedule);
         }
         if (!commands(schedule).allMatch(plausible)) {

@@ -11,7 +11,6 @@ import dev.heddle.debugger.command.Interpreter;
 import dev.heddle.debugger.command.Screen;
 import dev.heddle.debugger.command.Style;
 import dev.heddle.harness.inject.command.Load;
-import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
@@ -86,7 +85,7 @@ final class DebugCommand extends Subcommand {
     }
 
     private int debugSchedule(Schedule schedule) {
-        if (Script.isScript(schedule.events())) {
+        if (schedule.isScript()) {
             throw new UsageException(subject + " lists requests instead of steps, so it cannot be changed step by"
                     + " step; edit the file and use 'replay', or step through it on the page that 'report' writes");
         }

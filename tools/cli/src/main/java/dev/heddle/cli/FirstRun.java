@@ -1,7 +1,5 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.init.FirstScenario;
-import dev.heddle.cli.init.RequestOutcomes;
 import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.requests.RequestSearch.NewFile;
@@ -18,6 +16,8 @@ import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.services.init.FirstScenario;
+import dev.heddle.services.init.RequestOutcomes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,6 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.help.CommandHelp;
 import dev.heddle.cli.help.ListedUnder;
-import dev.heddle.cli.init.ProjectBuild;
-import dev.heddle.cli.init.ScenarioFile;
 import dev.heddle.cli.option.JoinOptions;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.FuzzReport;
@@ -24,6 +22,8 @@ import dev.heddle.runner.settings.OptionGroup;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.services.init.ProjectBuild;
+import dev.heddle.services.init.ScenarioFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,14 +2,9 @@ package dev.heddle.cli;
 
 import dev.heddle.api.HttpReply;
 import dev.heddle.cli.help.CommandHelp;
-import dev.heddle.cli.init.RequestOutcomes;
-import dev.heddle.cli.init.RequestOutcomes.Row;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.run.Coordinator;
-import dev.heddle.harness.run.check.Checker;
-import dev.heddle.harness.run.script.Exchange;
-import dev.heddle.harness.search.plan.serial.SerialRun;
 import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.world.World;
 import dev.heddle.report.json.JsonMapper;
@@ -19,6 +14,11 @@ import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.services.init.RequestOutcomes;
+import dev.heddle.services.init.RequestOutcomes.Row;
+import dev.heddle.services.trials.check.ScriptJudge;
+import dev.heddle.services.trials.plan.serial.SerialRun;
+import dev.heddle.services.trials.play.Exchange;
 import dev.heddle.system.command.KeptReply;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ final class SendCommand extends Subcommand {
         if (coordinator.target().workload().requestList().isEmpty()) {
             return RequestOutcomes.NONE;
         }
-        List<Exchange> exchanges = SerialRun.of(new Checker(coordinator), SEED).exchanges();
+        List<Exchange> exchanges = SerialRun.of(coordinator.judge(ScriptJudge.class), SEED).exchanges();
         Map<String, Row> replies = firstReplies(coordinator.world());
         return new RequestOutcomes(exchanges.stream().map(exchange -> row(exchange, replies)).toList(), Map.of());
     }

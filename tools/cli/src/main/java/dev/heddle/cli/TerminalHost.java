@@ -10,9 +10,12 @@ import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.run.RequestRunner;
 import dev.heddle.runner.run.RunHost;
 import dev.heddle.runner.run.RunObserver;
+import dev.heddle.runner.run.TestsRunner;
+import dev.heddle.runner.suite.ExistingTests;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** A JVM of Heddle's own as the host of a run, whether a person or a build tool has started it. */
@@ -38,6 +41,11 @@ record TerminalHost(Environment environment, RunRequest request, ClassPathOption
         boolean inRunDirectory = !ofTest && schedule.startsWith(request.out());
         arguments.addAll(classPath.shortArguments(inRunDirectory ? schedule.resolveSibling("") : request.out()));
         return arguments;
+    }
+
+    @Override
+    public TestsRunner existingTests() {
+        return new ExistingTests(Optional.empty());
     }
 
     @Override

@@ -233,14 +233,14 @@ class DependencyTest {
         noClasses().that().resideInAPackage("dev.heddle.runner.result").or().haveSimpleName("MergeCommand")
                 .should().dependOnClassesThat(resideInAnyPackage("dev.heddle.runner.request", "dev.heddle.runner.run",
                         "dev.heddle.runner.fork", "dev.heddle.loading..", "dev.heddle.requests..",
-                        "dev.heddle.cli.init")
+                        "dev.heddle.services.init")
                         .or(nameMatching(".*\\.(CommandTree|FreshJvm|TargetSource|ResolvedTarget|ProcessBuilder)")))
                 .check(CLASSES);
     }
 
     @Test
     void onlyTheRunnerStartsASearch() {
-        noClasses().that().resideOutsideOfPackage("dev.heddle.runner.run")
+        noClasses().that().resideOutsideOfPackages("dev.heddle.runner.run", "dev.heddle.runner.suite")
                 .should().callConstructorWhere(target(owner(nameMatching(".*\\.(FuzzRun|SuiteRun)"))))
                 .check(CLASSES);
     }

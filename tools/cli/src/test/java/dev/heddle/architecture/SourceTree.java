@@ -4,11 +4,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPathConstants;
+import javax.xml.xpath.XPathFactory;
+import org.w3c.dom.Document;
+import org.w3c.dom.NodeList;
 
 /** The source tree that the architecture tests inspect. */
 final class SourceTree {
@@ -39,10 +45,23 @@ final class SourceTree {
 
     /** Returns the directories with the classes of all modules, including the command line. */
     static Path[] classes() {
-        // The adapter for Pekko is a translation, and the other directories hold libraries.
-        return Stream
-                .concat(modules().stream().filter(module -> !module.equals("aspects/pekko")), Stream.of("tools/cli"))
+        // The adapter for Pekko is a translation, and the bundles have no classes.
+        Stream<String> withClasses =
+                modules().stream().filter(module -> !module.matches("aspects/pekko|.*/bundles/.*"));
+        return Stream.concat(withClasses, Stream.of("tools/cli"))
                 .map(module -> root().resolve(module + "/target/classes/dev")).toArray(Path[]::new);
+    }
+
+    /** Returns the texts that an XPath expression selects in a module's POM. */
+    static List<String> select(String module, String path) throws Exception {
+        Document pom = DocumentBuilderFactory.newInstance().newDocumentBuilder()
+                .parse(root().resolve(module + "/pom.xml").toFile());
+        NodeList nodes = (NodeList) XPathFactory.newInstance().newXPath().evaluate(path, pom, XPathConstants.NODESET);
+        List<String> texts = new ArrayList<>();
+        for (int i = 0; i < nodes.getLength(); i++) {
+            texts.add(nodes.item(i).getTextContent());
+        }
+        return texts;
     }
 
     /** Returns the source files of all modules. */

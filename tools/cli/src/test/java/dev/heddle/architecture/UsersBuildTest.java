@@ -5,20 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.xpath.XPathConstants;
-import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.w3c.dom.Document;
-import org.w3c.dom.NodeList;
 
 /**
  * Heddle as a test dependency does not change the ordinary tests. Gradle and sbt take the highest version of a library,
@@ -34,37 +28,25 @@ class UsersBuildTest {
             + "[not(scope = 'test' or scope = 'provided' or optional = 'true')]"
             + "[not(groupId = //plugin[artifactId = 'maven-shade-plugin']//artifactSet//include)]/artifactId";
 
-    private static final Map<String, Path> MODULES = new HashMap<>();
+    private static final Map<String, String> MODULES = new HashMap<>();
     /** The artifacts that a build with all of {@link #ARTIFACTS} gets. */
     private static final Set<String> RESOLVED = new TreeSet<>();
 
     @BeforeAll
     static void resolveAll() throws Exception {
         for (String module : SourceTree.modules()) {
-            Path directory = SourceTree.root().resolve(module);
-            MODULES.put(select(directory, "/project/artifactId").get(0), directory);
+            MODULES.put(SourceTree.select(module, "/project/artifactId").get(0), module);
         }
         resolve(ARTIFACTS);
-        resolve(select(SourceTree.root(), INHERITED));
+        resolve(SourceTree.select(".", INHERITED));
     }
 
     private static void resolve(List<String> artifacts) throws Exception {
         for (String artifact : artifacts) {
             if (RESOLVED.add(artifact) && MODULES.containsKey(artifact)) {
-                resolve(select(MODULES.get(artifact), INHERITED));
+                resolve(SourceTree.select(MODULES.get(artifact), INHERITED));
             }
         }
-    }
-
-    private static List<String> select(Path module, String path) throws Exception {
-        Document pom = DocumentBuilderFactory.newInstance().newDocumentBuilder()
-                .parse(module.resolve("pom.xml").toFile());
-        NodeList nodes = (NodeList) XPathFactory.newInstance().newXPath().evaluate(path, pom, XPathConstants.NODESET);
-        List<String> texts = new ArrayList<>();
-        for (int i = 0; i < nodes.getLength(); i++) {
-            texts.add(nodes.item(i).getTextContent());
-        }
-        return texts;
     }
 
     /** Heddle runs ScalaTest through sbt's test interface, which has only one release and no dependencies. */
@@ -78,8 +60,8 @@ class UsersBuildTest {
     @Test
     void theOnlyFilesThatLibrariesReadRegisterTheEngineThatIsOffByDefault() throws IOException {
         Set<String> foreign = new TreeSet<>();
-        for (Path module : RESOLVED.stream().filter(MODULES::containsKey).map(MODULES::get).toList()) {
-            Path classes = module.resolve("target/classes");
+        for (String module : RESOLVED.stream().filter(MODULES::containsKey).map(MODULES::get).toList()) {
+            Path classes = SourceTree.root().resolve(module + "/target/classes");
             try (Stream<Path> files = Files.walk(classes)) {
                 files.filter(Files::isRegularFile).map(file -> classes.relativize(file).toString())
                         .filter(name -> !name.matches("dev/heddle/.*|META-INF/(heddle/.*|licenses/.*|LICENSE|NOTICE)"))

@@ -88,7 +88,7 @@ class DistributionTest {
 
     @Test
     void userAkkaWithMissingDependenciesIsRejectedWithAFix() {
-        String classPath = CLASSES + ":../../aspects/akka/target/oldest/akka-actor_2.12-2.6.0.jar";
+        String classPath = CLASSES + ":../bundles/akka/target/oldest/akka-actor_2.12-2.6.0.jar";
         CliRun run = distribution("fuzz", PING_PONG, "--classpath", classPath, "--out", out.toString());
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());
         assertTrue(run.err().contains("collects all jars that Akka needs"), run.err());

@@ -24,15 +24,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** All advice fits the supported versions of each module, and a module that it does not fit is refused. */
 @Tag("long")
 class HookedModulesTest {
-    private static final String AKKA = "../../aspects/akka/target/newest-modules/*";
-    private static final String PEKKO = "../../aspects/pekko/target/newest/*";
+    private static final String AKKA = "../bundles/akka/target/newest-modules/*";
+    private static final String PEKKO = "../bundles/pekko/target/newest/*";
 
     @TempDir
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {AKKA, "../../aspects/akka/target/oldest/*:../../aspects/akka/target/oldest-modules/*",
-        PEKKO, "../../aspects/pekko/target/oldest-modules/*:../../aspects/pekko/target/oldest/*"})
+    @ValueSource(strings = {AKKA, "../bundles/akka/target/oldest/*:../bundles/akka/target/oldest-modules/*",
+        PEKKO, "../bundles/pekko/target/oldest-modules/*:../bundles/pekko/target/oldest/*"})
     void allAdviceFitsTheOldestAndNewestVersions(String classPath) {
         try (TargetClassPath opened =
                 TargetClassPath.open(TargetClassPath.parseClassPath(classPath), getClass().getClassLoader())) {
@@ -68,7 +68,7 @@ class HookedModulesTest {
         Path jar = changedCopy(PEKKO, "pekko-actor_", "version.conf", text -> text.replace("1.7.1", "1.99.0"));
 
         CliRun run =
-                fuzz("dev.heddle.scenarios.Torture", jar.toString(), PEKKO, "../../aspects/pekko/target/test-classes");
+                fuzz("dev.heddle.scenarios.Torture", jar.toString(), PEKKO, "../bundles/pekko/target/test-classes");
 
         assertTrue(run.err().contains("Pekko 1.99.0 is newer than 1.7.1"), run.toString());
     }

@@ -23,7 +23,7 @@ class OwnLibraryTest {
 
     @Test
     void theOldestAkkaOnTheOlderScala() throws IOException {
-        String classPath = "target/test-classes:../../aspects/akka/target/oldest/*";
+        String classPath = "target/test-classes:../bundles/akka/target/oldest/*";
         assertTrue(recorded("dev.heddle.canary.WhichAkka", classPath)
                 .contains("got Akka 2.6.0 on Scala 2.12.10 #1"));
     }
@@ -37,8 +37,8 @@ class OwnLibraryTest {
     /** Uses a scenario that covers many features, including typed actors. */
     @Test
     void allLibrariesGiveTheSameRecording() throws IOException {
-        String scenario = "../../aspects/akka/target/test-classes";
-        Path newest = Path.of("../../aspects/akka/target/newest");
+        String scenario = "../bundles/akka/target/test-classes";
+        Path newest = Path.of("../bundles/akka/target/newest");
         List<String> onBundled = new ArrayList<>(List.of(scenario));
         try (Stream<Path> jars = Files.list(newest)) {
             jars.map(Path::toString).filter(jar -> jar.matches(".*/akka-(actor-typed|slf4j)_.*")).sorted()
@@ -48,7 +48,7 @@ class OwnLibraryTest {
         assertTrue(akka.length() > 100_000, "a recording of " + akka.length() + " characters");
         assertEquals(akka, torture(scenario + File.pathSeparator + newest + "/*"));
         for (String version : List.of("newest", "oldest")) {
-            String build = "../../aspects/pekko/target/";
+            String build = "../bundles/pekko/target/";
             String pekko = torture(build + "test-classes" + File.pathSeparator + build + version + "/*");
             assertEquals(akka, pekko.replace("org.apache.pekko.", "akka."), version);
         }

@@ -7,6 +7,7 @@ import dev.heddle.jvm.process.SimulatedJvm;
 import dev.heddle.jvm.statics.StaticState;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.ScenarioSource;
+import dev.heddle.runner.embedded.Extensions;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +24,7 @@ class SpareLoadersTest {
     private final Queue<TargetClassPath> spare = new ConcurrentLinkedQueue<>(List.of(classes));
 
     private ScenarioSource open(String scenario) {
-        return new ScenarioSource("dev.heddle.canary." + scenario, CLASSES, spare);
+        return new ScenarioSource("dev.heddle.canary." + scenario, CLASSES, Extensions.ALL, spare);
     }
 
     @AfterEach

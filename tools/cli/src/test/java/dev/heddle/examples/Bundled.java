@@ -39,6 +39,7 @@ import dev.heddle.minimizer.engine.EngineExperiment;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.ScenarioSource;
 import dev.heddle.runner.TargetSource;
+import dev.heddle.runner.embedded.Extensions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -251,7 +252,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
                 return source.factory();
             }
         }
-        return ScenarioSource.factory(TestScenarios.CLASSES, target);
+        return ScenarioSource.factory(TestScenarios.CLASSES, target, Extensions.ALL);
     }
 
     private Set<String> ids(Target target) {

@@ -8,9 +8,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.heddle.runner.OperatingSystem;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.request.TestFilter;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.schedule.RegressionSchedules;
-import dev.heddle.runner.suite.TestFilter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 

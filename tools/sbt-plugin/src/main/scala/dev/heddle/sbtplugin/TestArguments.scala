@@ -1,6 +1,6 @@
 package dev.heddle.sbtplugin
 
-import dev.heddle.runner.suite.TestFilter
+import dev.heddle.runner.request.TestFilter
 import sbt._
 import scala.collection.JavaConverters._
 

@@ -9,8 +9,8 @@ import com.typesafe.config.Config;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.harness.schedule.Replacement;
-import dev.heddle.jdbc.H2Server;
 import dev.heddle.system.reflection.Internals;
+import dev.heddle.system.service.DatabaseAtUrl;
 
 /**
  * The methods called by the Akka Persistence and lease advice. The methods that create a plugin or a lease
@@ -141,7 +141,7 @@ public final class DatabaseAdvice {
 
     /** Returns true for the scenario's H2 URL, and for a PostgreSQL URL or driver if a PostgreSQL server is running. */
     private static boolean namesDatabase(String value) {
-        return H2Server.hasDatabase(value)
+        return DatabaseAtUrl.exists(value)
                 || (value.contains("postgres") && ActorHost.current().jvm().port().servers().containsKey("postgresql"));
     }
 

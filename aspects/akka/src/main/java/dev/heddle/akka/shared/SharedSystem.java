@@ -175,12 +175,12 @@ public final class SharedSystem extends ScenarioSystem {
     }
 
     @Override
-    protected Database journal() {
+    public Database journal() {
         return host.database().database();
     }
 
     @Override
-    protected Optional<Object> deserialize(StoredObject.Serialized stored) {
+    public Optional<Object> deserialize(StoredObject.Serialized stored) {
         return jvm.observe(() -> Payloads.tryRead(host.system(), stored));
     }
 

@@ -16,6 +16,7 @@ import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.loading.TargetClassPath;
+import dev.heddle.runner.embedded.Extensions;
 import dev.heddle.system.Plugin;
 import dev.heddle.system.ScenarioTargets;
 import java.io.IOException;
@@ -133,13 +134,13 @@ public final class KnownBugs {
             targetPath = TargetClassPath.open(classPath(version), KnownBugs.class.getClassLoader());
             versions.put(version, targetPath);
         }
-        return new ScenarioTargets(targetPath.load(PACKAGE + scenario), "", Plugin.of(targetPath));
+        return new ScenarioTargets(targetPath.load(PACKAGE + scenario), "", Plugin.of(targetPath), Extensions.ALL);
     }
 
     private List<Path> classPath(String version) throws IOException {
         if (version.startsWith("alpakka")) {
             try (Stream<Path> connector = Files.list(build.resolve(version))) {
-                Path brokers = build.resolve("../../../services/kafka/target/classes").normalize();
+                Path brokers = build.resolve("../../../extensions/services/kafka/target/classes").normalize();
                 return Stream.of(classPath(KnownBug.NEW).stream(), connector.sorted(), Stream.of(brokers))
                         .flatMap(entries -> entries)
                         .toList();

@@ -64,7 +64,8 @@ class BankTest {
     }
 
     private static TargetFactory targets() {
-        return new ScenarioTargets(CLASSES.load("dev.heddle.examples.bank.BankScenario"), "", Plugin.of(CLASSES));
+        return new ScenarioTargets(CLASSES.load("dev.heddle.examples.bank.BankScenario"), "", Plugin.of(CLASSES),
+                List.of());
     }
 
     @AfterAll

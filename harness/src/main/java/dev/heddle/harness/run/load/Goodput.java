@@ -136,17 +136,17 @@ public final class Goodput {
     }
 
     /** Returns false if no request has had a reply, as if all are one-way messages. */
-    boolean hasReplies() {
+    public boolean hasReplies() {
         return kinds.values().stream().anyMatch(kind -> kind.getsReplies);
     }
 
     /** Returns the number of requests of any kind that were sent between two simulated times. */
-    int sentBetween(long fromNanos, long toNanos) {
+    public int sentBetween(long fromNanos, long toNanos) {
         return indexAt(toNanos) - indexAt(fromNanos);
     }
 
     /** Returns the kinds of the timely replies to the requests that were sent between two simulated times. */
-    ReplyMix mixBetween(long fromNanos, long toNanos) {
+    public ReplyMix mixBetween(long fromNanos, long toNanos) {
         List<Request> sent = awaitingReplies(fromNanos, toNanos);
         return ReplyMix.of(sent.stream().flatMap(request -> request.replyKind.stream()).toList());
     }
@@ -157,7 +157,7 @@ public final class Goodput {
     }
 
     /** Returns the results of a period without faults, in which every kind of reply is normal. */
-    Window between(long fromNanos, long toNanos) {
+    public Window between(long fromNanos, long toNanos) {
         return between(fromNanos, toNanos, List.of());
     }
 
@@ -166,7 +166,7 @@ public final class Goodput {
      *
      * @param normal the replies in periods without faults
      */
-    Window between(long fromNanos, long toNanos, List<ReplyMix> normal) {
+    public Window between(long fromNanos, long toNanos, List<ReplyMix> normal) {
         List<Request> sent = awaitingReplies(fromNanos, toNanos);
         // A median would jump between a quick and a slow kind of request, if each makes up about half of the load.
         LongSummaryStatistics served = sent.stream().filter(request -> request.result == RequestResult.SERVED)
@@ -178,7 +178,7 @@ public final class Goodput {
     }
 
     /** Returns the most common way in which the requests of a period were not served, such as {@code get no reply}. */
-    String commonestFailure(long fromNanos, long toNanos, List<ReplyMix> normal) {
+    public String commonestFailure(long fromNanos, long toNanos, List<ReplyMix> normal) {
         Set<ReplyKind> unusual = excessBetween(fromNanos, toNanos, normal).keySet();
         Map<String, Integer> counts = new TreeMap<>();
         awaitingReplies(fromNanos, toNanos).stream().filter(request -> !isServed(request, unusual))

@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
  * @param total the sum of the counts
  * @param refusals the part of the total whose kinds are refusals
  */
-record ReplyMix(SortedMap<ReplyKind, Integer> counts, int total, int refusals) {
+public record ReplyMix(SortedMap<ReplyKind, Integer> counts, int total, int refusals) {
     /** The standard errors by which two shares may differ by chance. A recovery has many windows in which to show. */
     private static final double CHANCE = 2;
 
     /** The number of kinds above which they are values rather than alternatives. */
     private static final int MAX_DESCRIBED = 4;
 
-    static ReplyMix of(List<ReplyKind> replies) {
+    public static ReplyMix of(List<ReplyKind> replies) {
         SortedMap<ReplyKind, Integer> counts = new TreeMap<>();
         replies.forEach(kind -> counts.merge(kind, 1, Integer::sum));
         return new ReplyMix(counts, replies.size(), (int) replies.stream().filter(ReplyKind::isRefusal).count());
@@ -64,7 +64,7 @@ record ReplyMix(SortedMap<ReplyKind, Integer> counts, int total, int refusals) {
     }
 
     /** Returns a suffix such as {@code (replies: 75% Price, 25% Busy)}, if the replies are a few kinds of message. */
-    String shares() {
+    public String shares() {
         Map<String, Integer> byName = new TreeMap<>();
         counts.forEach((kind, count) -> byName.merge(kind.toString(), count, Integer::sum));
         if (byName.isEmpty() || counts.containsKey(ReplyKind.HTTP) || byName.size() > MAX_DESCRIBED) {

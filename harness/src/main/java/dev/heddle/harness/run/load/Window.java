@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param quickErrors the number that got an exception or the status 500 at once
  * @param latency the mean time to the reply, among the served ones
  */
-record Window(int sent, int served, int quickErrors, Duration latency) {
+public record Window(int sent, int served, int quickErrors, Duration latency) {
     /** The part of a share that counts as the same share. The rest allows for chance. */
     private static final double SAME_SHARE = 0.9;
 
@@ -22,7 +22,7 @@ record Window(int sent, int served, int quickErrors, Duration latency) {
     /** The growth of the latency, beyond doubling, that shows a backlog. */
     private static final Duration LATENCY_GROWTH = Duration.ofMillis(250);
 
-    Window {
+    public Window {
         assert served + quickErrors <= sent : "more replies than requests";
     }
 
@@ -31,27 +31,27 @@ record Window(int sent, int served, int quickErrors, Duration latency) {
         return sent == 0 ? 0 : (double) served / sent;
     }
 
-    String percentage() {
+    public String percentage() {
         return (int) (100 * share()) + "%";
     }
 
     /** Returns true if the system keeps up. A quick error is a bug in one request, and no sign of overload. */
-    boolean isHealthy() {
+    public boolean isHealthy() {
         if (share() < MIN_SHARE) {
             return false;
         }
         return served >= SAME_SHARE * (sent - quickErrors);
     }
 
-    boolean servesAsManyAs(Window other) {
+    public boolean servesAsManyAs(Window other) {
         return share() >= SAME_SHARE * other.share();
     }
 
-    boolean isDownComparedTo(Window other) {
+    public boolean isDownComparedTo(Window other) {
         return share() < OUTAGE_SHARE * other.share();
     }
 
-    boolean isMuchSlowerThan(Window other) {
+    public boolean isMuchSlowerThan(Window other) {
         return latency.compareTo(other.latency.multipliedBy(2).plus(LATENCY_GROWTH)) > 0;
     }
 }

@@ -1,5 +1,2 @@
-/**
- * The check that a system under load recovers from faults. One that does not is in a metastable failure: see Bronson
- * et al. (HotOS 2021) and Huang et al. (OSDI 2022).
- */
+/** The share of requests that get a successful reply in time, for the judge of a load and for explanations. */
 package dev.heddle.harness.run.load;

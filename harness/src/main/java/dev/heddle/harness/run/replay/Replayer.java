@@ -1,6 +1,5 @@
 package dev.heddle.harness.run.replay;
 
-import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Divergence;
@@ -88,8 +87,8 @@ public final class Replayer implements AutoCloseable {
     /** Returns true if a replay's result may be due to changed timing, so that {@link #followingCalls} must decide. */
     public boolean mayHaveMissedCalls(Schedule schedule, Outcome outcome) {
         boolean silent = outcome instanceof Outcome.Passed || outcome instanceof Outcome.Diverged;
-        if (Script.isScript(schedule.events())) {
-            return silent && ScriptVariants.wasMissed(checker);
+        if (schedule.isScript()) {
+            return silent && !variantsOf(schedule).isEmpty();
         }
         return silent && !Retiming.namedFaults(schedule).isEmpty();
     }
@@ -99,8 +98,8 @@ public final class Replayer implements AutoCloseable {
      * call never comes counts as an event that is not possible.
      */
     public Result followingCalls(Schedule schedule, boolean lenient, StepListener listener) {
-        if (Script.isScript(schedule.events())) {
-            Schedule moved = new ScriptVariants(checker, schedule).mostTelling();
+        if (schedule.isScript()) {
+            Schedule moved = mostTellingVariant(schedule);
             return lenient ? lenient(moved, listener) : strict(moved, listener);
         }
         CallLog calls = coordinator.world().port().calls();
@@ -111,6 +110,25 @@ public final class Replayer implements AutoCloseable {
         } finally {
             calls.alwaysKeep(List.of());
         }
+    }
+
+    private List<Schedule> variantsOf(Schedule script) {
+        return coordinator.judges().stream().flatMap(judge -> judge.variants(script).stream()).toList();
+    }
+
+    /** Returns the first variant with a violation, or else one that passes, or else the script itself. */
+    private Schedule mostTellingVariant(Schedule script) {
+        Schedule chosen = script;
+        for (Schedule variant : variantsOf(script)) {
+            Outcome outcome = checker.replay(variant, world -> null, StepListener.NONE);
+            if (outcome instanceof Outcome.Violated) {
+                return variant;
+            }
+            if (outcome instanceof Outcome.Passed) {
+                chosen = variant;
+            }
+        }
+        return chosen;
     }
 
     private Result retimed(Schedule schedule, boolean lenient, StepListener listener) {

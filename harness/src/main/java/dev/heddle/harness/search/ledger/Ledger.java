@@ -1,6 +1,6 @@
 package dev.heddle.harness.search.ledger;
 
-import dev.heddle.harness.invariant.outcome.Leniency;
+import dev.heddle.harness.invariant.Leniency;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

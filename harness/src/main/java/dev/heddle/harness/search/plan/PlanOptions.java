@@ -2,13 +2,15 @@ package dev.heddle.harness.search.plan;
 
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.search.strategy.FuzzSettings;
+import java.util.List;
 
 /**
  * The settings of a search from which its planners follow.
  *
  * @param seed the search's seed
  */
-public record PlanOptions(FuzzSettings settings, RunOptions run, long seed, Conditions conditions) {
+public record PlanOptions(
+        FuzzSettings settings, RunOptions run, long seed, Conditions conditions, List<SearchExtension> extensions) {
     /**
      * The circumstances that decide what one batch may learn from others.
      *

@@ -2,8 +2,11 @@ package dev.heddle.harness.search.strategy;
 
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.RunOptions;
+import dev.heddle.harness.run.Target;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -110,5 +113,25 @@ public record FuzzSettings(Workload workload, int clients, int commands, Set<Fau
     public FuzzSettings withFaults(Predicate<FaultKind> kept) {
         return new FuzzSettings(workload, clients, commands, faults.stream().filter(kept).collect(Collectors.toSet()),
                 weights, rolloutGap, sweep);
+    }
+
+    /** Returns true if the search sends a list of requests. */
+    public boolean hasList() {
+        return !workload.requestList().isEmpty() && sendsCommands();
+    }
+
+    /** Returns true if the search sends a load. */
+    public boolean hasLoad() {
+        return workload.load().isPresent() && sendsCommands();
+    }
+
+    /** Returns true if the search may run trials that inject faults at calls, or send bursts. */
+    public boolean allowsTrials(RunOptions run) {
+        return sweep.trials() > 0 && run.timing().simulated();
+    }
+
+    /** Returns true if the search is to make each of a target's calls fail. */
+    public boolean sweeps(Target target, RunOptions run) {
+        return allowsTrials(run) && target.serverFaults().share() < 1 && CallFault.moves().anyMatch(this::enables);
     }
 }

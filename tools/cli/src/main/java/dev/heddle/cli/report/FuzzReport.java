@@ -1,7 +1,7 @@
 package dev.heddle.cli.report;
 
+import dev.heddle.harness.invariant.Leniency;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.ledger.Matrix;

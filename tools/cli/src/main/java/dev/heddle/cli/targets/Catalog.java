@@ -5,9 +5,11 @@ import dev.heddle.loading.BundledJars;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.Nearest;
+import dev.heddle.runner.RunExtension;
 import dev.heddle.runner.ScenarioSource;
 import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.embedded.Extensions;
 import dev.heddle.runner.suite.TestSource;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -35,6 +37,13 @@ public final class Catalog {
     private final Map<String, Supplier<TargetFactory>> bundled;
     /** The class loaders of closed targets, by classpath. They are reused when replaying several schedules. */
     private final Map<List<Path>, Queue<TargetClassPath>> spare = new ConcurrentHashMap<>();
+
+    private record BundledSource(TargetFactory factory) implements TargetSource {
+        @Override
+        public List<RunExtension> extensions() {
+            return Extensions.ALL;
+        }
+    }
 
     public Catalog(Map<String, Supplier<TargetFactory>> bundled) {
         this.bundled = new LinkedHashMap<>(bundled);
@@ -76,8 +85,7 @@ public final class Catalog {
      */
     public TargetSource open(String name, List<Path> classPath) {
         if (name.equals(CLUSTER) && classPath.isEmpty()) {
-            TargetFactory factory = bundled(CLUSTER, EMPTY_CLUSTER.formatted("akka"));
-            return () -> factory;
+            return new BundledSource(bundled(CLUSTER, EMPTY_CLUSTER.formatted("akka")));
         } else if (name.equals(CLUSTER)) {
             return scenario(EMPTY_CLUSTER.formatted(TargetClassPath.hasPekko(classPath) ? "pekko" : "akka"), classPath);
         }
@@ -86,8 +94,7 @@ public final class Catalog {
                 throw new UsageException("the target '" + name + "' is bundled, so --classpath has no effect:"
                         + " remove it, or specify your own scenario class");
             }
-            TargetFactory factory = bundled.get(name).get();
-            return () -> factory;
+            return new BundledSource(bundled.get(name).get());
         }
         if (name.endsWith(".java") || name.endsWith(".scala")) {
             throw new UsageException("'" + name + "' is a source file, which only 'fuzz' compiles, and only from a"
@@ -106,7 +113,8 @@ public final class Catalog {
 
     private TargetSource scenario(String name, List<Path> classPath) {
         return new ScenarioSource(
-                name, classPath, spare.computeIfAbsent(classPath, unknown -> new ConcurrentLinkedQueue<>()));
+                name, classPath, Extensions.ALL,
+                spare.computeIfAbsent(classPath, unknown -> new ConcurrentLinkedQueue<>()));
     }
 
     private static TargetFactory example(String scenario) {
@@ -116,7 +124,8 @@ public final class Catalog {
     private static synchronized TargetFactory bundled(String directory, String scenario) {
         try {
             return ScenarioSource.factory(OPENED.computeIfAbsent(directory, unopened -> TargetClassPath.open(
-                    BundledJars.unpack(directory, BundledJars.AKKA), Catalog.class.getClassLoader())), scenario);
+                    BundledJars.unpack(directory, BundledJars.AKKA), Catalog.class.getClassLoader())), scenario,
+                    Extensions.ALL);
         } catch (LoadingException e) {
             throw new UsageException(e);
         }

@@ -173,7 +173,7 @@ class EarnedPassTest {
             """)
     void aLostExceptionIsNoticedWithScala213And212(String scenario, int exit, String words) {
         expect("Starts#" + scenario, "--executions 5", exit, words);
-        expect("Starts#" + scenario, "--executions 5 --classpath ../../aspects/akka/target/oldest/*", exit, words);
+        expect("Starts#" + scenario, "--executions 5 --classpath ../bundles/akka/target/oldest/*", exit, words);
     }
 
     @Test
@@ -277,14 +277,14 @@ class EarnedPassTest {
     @ParameterizedTest
     @ValueSource(strings = {"waitsForAFailedScalaFuture", "failsAScalaPromise"})
     void anAssertionThatMayBeLostIsAQuestionWithScala213And212(String scenario) {
-        for (String library : List.of("", " --classpath ../../aspects/akka/target/oldest/*")) {
+        for (String library : List.of("", " --classpath ../bundles/akka/target/oldest/*")) {
             expect("Shoppers#" + scenario, "--executions 1" + library, ExitCode.INCONCLUSIVE, "may not have been read");
         }
     }
 
     @Test
     void awaitingAScalaFutureReadsIt() {
-        for (String library : List.of("", " --classpath ../../aspects/akka/target/oldest/*")) {
+        for (String library : List.of("", " --classpath ../bundles/akka/target/oldest/*")) {
             expect("Shoppers#awaitsAFailedScalaFuture", "--executions 3" + library, ExitCode.OK, "no violation");
         }
     }

@@ -1,20 +1,14 @@
 package dev.heddle.cli.targets;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.heddle.canary.WhichAkka;
 import dev.heddle.harness.run.TargetFactory;
-import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.runner.ScenarioSource;
-import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -42,7 +36,7 @@ class ScenarioSourceTest {
 
     @Test
     void allWorkersShareTheClassesOfAScenario() throws Exception {
-        try (ScenarioSource source = new ScenarioSource(WhichAkka.class.getName(), List.of(jar()))) {
+        try (ScenarioSource source = new ScenarioSource(WhichAkka.class.getName(), List.of(jar()), List.of())) {
             TargetFactory own = source.forWorker();
             FutureTask<TargetFactory> other = new FutureTask<>(source::forWorker);
             Thread worker = new Thread(other);

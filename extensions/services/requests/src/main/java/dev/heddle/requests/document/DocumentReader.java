@@ -1,0 +1,106 @@
+package dev.heddle.requests.document;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The entry to the converters in {@code extensions/services/documents}. Their libraries are nested jars, which only a separate class
+ * loader sees, so no application finds Heddle's Jackson in place of its own.
+ */
+public final class DocumentReader {
+    private static final String PACKAGE = "dev.heddle.documents.";
+    private static final String LIBRARIES = "META-INF/heddle/documents/";
+
+    private final NestedJars jars;
+    /** The converters' loader, or null if none was needed yet. */
+    private ClassLoader loader;
+
+    /** Access to the jars among Heddle's resources. */
+    public interface NestedJars {
+        /** Returns the jars in a directory of the resources, as files. */
+        List<Path> unpack(String directory) throws IOException;
+    }
+
+    /** Creates a reader, which unpacks the libraries when it first needs them. */
+    public DocumentReader(NestedJars jars) {
+        this.jars = jars;
+    }
+
+    /**
+     * Returns the documents of a YAML file.
+     *
+     * @throws IllegalArgumentException if the text is malformed
+     * @throws OversizedDocumentException if its aliases expand to too much data
+     */
+    public List<DataTree> yaml(String text) throws IOException {
+        DataTree converted = DataTree.ofJson(converter("YamlToJson").apply(text));
+        if (converted.has("oversized")) {
+            throw new OversizedDocumentException();
+        }
+        return converted.get("documents").items();
+    }
+
+    /**
+     * Returns the object in a JSON or YAML file.
+     *
+     * @throws IllegalArgumentException if the text is malformed
+     */
+    public DataTree jsonOrYaml(String text) throws IOException {
+        if (text.stripLeading().startsWith("{")) {
+            return DataTree.ofJson(text);
+        }
+        return yaml(text).stream().findFirst().orElse(DataTree.MISSING);
+    }
+
+    /**
+     * Returns a Swagger 2 or OpenAPI 3 document as OpenAPI 3, with its references unresolved.
+     *
+     * @throws IllegalArgumentException if the text is not such a document
+     */
+    public DataTree openApi(String text) throws IOException {
+        return DataTree.ofJson(converter("OpenApiToJson").apply(text));
+    }
+
+    @SuppressWarnings("unchecked")
+    private synchronized UnaryOperator<String> converter(String name) throws IOException {
+        if (loader == null) {
+            loader = new ConverterLoader(jars.unpack(LIBRARIES));
+        }
+        try {
+            return (UnaryOperator<String>) loader.loadClass(PACKAGE + name).getConstructor().newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IOException("dev.heddle:heddle-documents is not on the classpath", e);
+        }
+    }
+
+    /** Loads the JDK, the libraries and the converters, and nothing else of Heddle. */
+    private static final class ConverterLoader extends URLClassLoader {
+        ConverterLoader(List<Path> libraries) throws IOException {
+            super(new URL[0], ClassLoader.getPlatformClassLoader());
+            for (Path jar : libraries) {
+                addURL(jar.toUri().toURL());
+            }
+        }
+
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            if (!name.startsWith(PACKAGE)) {
+                return super.findClass(name);
+            }
+            try (InputStream in = DocumentReader.class.getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
+                if (in == null) {
+                    throw new ClassNotFoundException(name);
+                }
+                byte[] bytes = in.readAllBytes();
+                return defineClass(name, bytes, 0, bytes.length);
+            } catch (IOException e) {
+                throw new ClassNotFoundException(name, e);
+            }
+        }
+    }
+}

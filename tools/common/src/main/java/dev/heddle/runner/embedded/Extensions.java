@@ -1,0 +1,14 @@
+package dev.heddle.runner.embedded;
+
+import dev.heddle.runner.RunExtension;
+import dev.heddle.services.load.LoadTests;
+import dev.heddle.services.trials.Trials;
+import java.util.List;
+
+/** The extensions of every tool. They are listed, and not discovered, so that a missing jar cannot drop a check. */
+public final class Extensions {
+    /** The order is that of their trials, and so is part of every seed's result. */
+    public static final List<RunExtension> ALL = List.of(new Trials(), new LoadTests());
+
+    private Extensions() {}
+}
