@@ -69,12 +69,6 @@ final class ReplayCommand extends Subcommand {
         super(Settings.about(Setting.Topic.CHECKS), Settings.BUGS, Settings.WAIVE, Settings.ACCEPT);
     }
 
-    /** Accepts the former name of {@code --no-explanation}. */
-    @Option(names = "--no-story", hidden = true)
-    void noStory(boolean given) {
-        noExplanation |= given;
-    }
-
     @Override
     CommandHelp help() {
         return new CommandHelp()

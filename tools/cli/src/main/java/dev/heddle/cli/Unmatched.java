@@ -57,11 +57,10 @@ record Unmatched(String word, CommandLine command) {
                 .toList();
     }
 
-    /** Returns the long options of the command and its subcommands, without the hidden former spellings. */
+    /** Returns the long options of the command and its subcommands. */
     private Set<String> suggestedOptions() {
         return Stream.concat(Stream.of(command), command.getSubcommands().values().stream())
                 .flatMap(one -> one.getCommandSpec().options().stream())
-                .filter(option -> !option.hidden())
                 .map(OptionSpec::longestName)
                 .filter(name -> name.startsWith("--"))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -96,8 +96,7 @@ class HelpTest {
                 OPTION_NAME.matcher(term).results().map(MatchResult::group).forEach(listed::add);
             }
         }
-        List<String> expected = spec(command).options().stream().filter(option -> !option.hidden())
-                .map(OptionSpec::longestName).sorted().toList();
+        List<String> expected = spec(command).options().stream().map(OptionSpec::longestName).sorted().toList();
 
         assertEquals(expected, listed.stream().sorted().toList());
         assertEquals(List.of("-h", "--help", "-V, --version"), termsUnder("Get help", page));

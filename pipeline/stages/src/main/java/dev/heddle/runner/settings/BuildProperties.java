@@ -34,9 +34,6 @@ public final class BuildProperties {
     private static final List<String> OTHER_VARIABLES = List.of("HEDDLE_CACHE", "HEDDLE_JAVA_OPTIONS",
             "HEDDLE_JOIN_SECRET", "HEDDLE_MASKED_OPTIONS", "HEDDLE_PARENT_PID", "HEDDLE_POSTGRES");
 
-    /** A value, and the system property or environment variable that has it. */
-    private record Assignment(String name, String text) {}
-
     private BuildProperties() {}
 
     /**
@@ -82,33 +79,16 @@ public final class BuildProperties {
         new TreeSet<>(environment.keySet()).forEach(BuildProperties::requireNoTypo);
         SettingValues values = SettingValues.NONE;
         for (Setting<?> setting : Settings.all()) {
-            Optional<Assignment> given = inProperties(setting, properties).or(() -> inVariables(setting, environment));
-            if (given.isPresent()) {
-                values = values.withText(setting, given.get().name(), given.get().text());
+            String property = properties.apply(setting.systemProperty());
+            String variable = environment.getOrDefault(setting.variable(), "");
+            if (property != null) {
+                values = values.withText(setting, setting.systemProperty(), property);
+            } else if (!variable.isBlank()) {
+                // CI systems set a variable that has no value to the empty string, which must not enable a flag.
+                values = values.withText(setting, setting.variable(), variable);
             }
         }
         return values;
-    }
-
-    private static Optional<Assignment> inProperties(Setting<?> setting, UnaryOperator<String> properties) {
-        for (SettingSpelling spelling : setting.spellings()) {
-            String text = properties.apply(spelling.systemProperty());
-            if (text != null) {
-                return Optional.of(new Assignment(spelling.systemProperty(), text));
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<Assignment> inVariables(Setting<?> setting, Map<String, String> environment) {
-        for (SettingSpelling spelling : setting.spellings()) {
-            String text = environment.getOrDefault(spelling.variable(), "");
-            // CI systems set a variable that has no value to the empty string, which must not enable a flag.
-            if (!text.isBlank()) {
-                return Optional.of(new Assignment(spelling.variable(), text));
-            }
-        }
-        return Optional.empty();
     }
 
     /**
@@ -143,7 +123,7 @@ public final class BuildProperties {
                 continue;
             }
             String name = property.substring(Setting.PREFIX.length());
-            if (!known.contains(name) && !Settings.FORMER_NAMES.containsValue(name)) {
+            if (!known.contains(name)) {
                 String fix = Similarity.nearest(name, known)
                         .map(near -> "did you mean -D" + Setting.PREFIX + near + "?")
                         .orElse("docs/settings.md lists all settings");
@@ -168,9 +148,8 @@ public final class BuildProperties {
     }
 
     private static boolean isKnownVariable(String variable) {
-        return OTHER_VARIABLES.contains(variable) || Settings.all().stream()
-                .flatMap(setting -> setting.spellings().stream())
-                .anyMatch(spelling -> spelling.variable().equals(variable));
+        return OTHER_VARIABLES.contains(variable)
+                || Settings.all().stream().map(Setting::variable).anyMatch(variable::equals);
     }
 
     /** Reads JUnit's configuration file, because JUnit does not expose parameter names to extensions. */

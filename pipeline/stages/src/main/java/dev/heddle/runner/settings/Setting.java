@@ -1,6 +1,6 @@
 package dev.heddle.runner.settings;
 
-import java.util.List;
+import java.util.Locale;
 
 /**
  * A row in the {@link Settings} table.
@@ -47,30 +47,24 @@ public record Setting<T>(String name, ValueType<T> type, Role role, String help)
         return role.topic;
     }
 
-    /** Returns the spelling that help, docs and suggestions use. */
-    private SettingSpelling spelling() {
-        return new SettingSpelling(name, type.arity());
-    }
-
-    /** Returns all accepted spellings: the current one, and then the former one if the setting has been renamed. */
-    public List<SettingSpelling> spellings() {
-        String former = Settings.FORMER_NAMES.get(name);
-        return former == null ? List.of(spelling()) : List.of(spelling(), new SettingSpelling(former, type.arity()));
-    }
-
-    /** Returns the option, such as {@code --max-deliveries}. */
+    /** Returns the option, such as {@code --max-deliveries}. Repeatable options have singular names. */
     public String option() {
-        return spelling().option();
+        String words = name.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+        return "--" + (type.arity() == ValueType.Arity.REPEATED ? singular(words) : words);
+    }
+
+    private static String singular(String plural) {
+        return plural.replaceFirst("ies$", "y").replaceFirst("s$", "");
     }
 
     /** Returns the system property, such as {@code heddle.maxDeliveries}. */
     public String systemProperty() {
-        return spelling().systemProperty();
+        return PREFIX + name;
     }
 
     /** Returns the environment variable, such as {@code HEDDLE_MAXDELIVERIES}. */
     public String variable() {
-        return spelling().variable();
+        return systemProperty().replace('.', '_').toUpperCase(Locale.ROOT);
     }
 
     /** Returns the help text, followed by the default if that is a constant. */

@@ -35,7 +35,7 @@ public final class SettingArguments {
 
     private static Setting<?> withOption(String option, List<Setting<?>> known) {
         for (Setting<?> setting : known) {
-            if (setting.spellings().stream().map(SettingSpelling::option).anyMatch(option::equals)) {
+            if (setting.option().equals(option)) {
                 return setting;
             }
         }

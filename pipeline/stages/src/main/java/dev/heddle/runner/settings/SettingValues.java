@@ -41,13 +41,13 @@ public record SettingValues(Map<String, Given> given) {
     }
 
     /**
-     * Returns the setting with the given name, which may be a former one.
+     * Returns the setting with the given name.
      *
      * @throws UsageException if it is not among the known settings; the message suggests the closest match
      */
     public static Setting<?> named(String name, List<Setting<?>> known) {
         for (Setting<?> setting : known) {
-            if (setting.spellings().stream().map(SettingSpelling::name).anyMatch(name::equals)) {
+            if (setting.name().equals(name)) {
                 return setting;
             }
         }

@@ -59,10 +59,6 @@ public final class Settings {
     static final Bindings<FuzzSettings> EVENTS = new Bindings<>();
     static final Bindings<InterleavingPlan> TEST_PLAN = new Bindings<>();
 
-    /** The former names of renamed settings, by current name. They keep working, but are never shown or suggested. */
-    static final Map<String, String> FORMER_NAMES =
-            Map.of("properties", "invariants", "skipProperties", "skipInvariants");
-
     private static final List<Setting<?>> ALL = new ArrayList<>();
 
     public static final Setting<List<String>> BUGS = add("bugs",

@@ -77,17 +77,15 @@ class BuildPropertiesTest {
     }
 
     @Test
-    void theFormerNamesForPropertiesStillWork() {
-        assertDoesNotThrow(() -> BuildProperties.requireKnown(Set.of("heddle.invariants", "heddle.skipInvariants")));
-        assertEquals(List.of("a", "b"), ofProperty("heddle.invariants", "a,b").get(Settings.PROPERTIES));
-        assertEquals(List.of("a"), ofEnvironment("HEDDLE_SKIPINVARIANTS", "a").get(Settings.SKIP_PROPERTIES));
-        assertEquals(Settings.SKIP_PROPERTIES, SettingValues.named("skipInvariants", Settings.all()));
+    void theFormerNamesForPropertiesAreUnknown() {
+        assertEquals("unknown setting -Dheddle.invariants; docs/settings.md lists all settings",
+                refusal(() -> BuildProperties.requireKnown(Set.of("heddle.invariants"))));
     }
 
     @Test
-    void aSystemPropertyOverridesAVariableWhateverTheirSpellings() {
+    void aSystemPropertyOverridesAVariableWithAList() {
         SettingValues values =
-                BuildProperties.read(Map.of("heddle.invariants", "a")::get, Map.of("HEDDLE_PROPERTIES", "b"));
+                BuildProperties.read(Map.of("heddle.properties", "a")::get, Map.of("HEDDLE_PROPERTIES", "b"));
         assertEquals(List.of("a"), values.get(Settings.PROPERTIES));
     }
 

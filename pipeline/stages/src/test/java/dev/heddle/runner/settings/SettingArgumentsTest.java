@@ -25,8 +25,8 @@ class SettingArgumentsTest {
     }
 
     @Test
-    void theFormerOptionsForPropertiesStillWork() {
-        SettingValues values = parse("--property a --invariant b --skip-invariant=c --skip-property d");
+    void repeatedOptionsKeepAllTheirValues() {
+        SettingValues values = parse("--property a --property b --skip-property=c --skip-property d");
 
         assertEquals(List.of("--property", "a", "--property", "b", "--skip-property", "c", "--skip-property", "d"),
                 values.arguments(Settings.all()));

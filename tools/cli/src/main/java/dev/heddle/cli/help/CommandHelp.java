@@ -88,7 +88,7 @@ public final class CommandHelp {
         ownDescriptions.forEach((name, description) -> replaced.put(option(command, name), description));
         Map<OptionGroup, Map<String, String>> groups = new EnumMap<>(OptionGroup.class);
         for (OptionSpec option : command.options()) {
-            if (option.hidden() || option.usageHelp() || option.versionHelp()) {
+            if (option.usageHelp() || option.versionHelp()) {
                 continue;
             }
             String description = replaced.getOrDefault(option, String.join(" ", option.description()));

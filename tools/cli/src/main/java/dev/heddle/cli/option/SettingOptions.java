@@ -1,7 +1,6 @@
 package dev.heddle.cli.option;
 
 import dev.heddle.runner.settings.Setting;
-import dev.heddle.runner.settings.SettingSpelling;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.settings.ValueType;
@@ -14,21 +13,16 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** The command options that correspond to rows in the settings table. */
 public record SettingOptions(List<Setting<?>> settings) {
-    /** Adds an option for each setting, and a hidden one for its former name. */
+    /** Adds an option for each setting. */
     public void addTo(CommandSpec command) {
-        for (Setting<?> setting : settings) {
-            for (SettingSpelling spelling : setting.spellings()) {
-                boolean isFormer = !spelling.name().equals(setting.name());
-                command.addOption(option(setting, spelling).hidden(isFormer).build());
-            }
-        }
+        settings.forEach(setting -> command.addOption(option(setting).build()));
     }
 
     /** The table parses the values, so picocli only collects the raw strings. */
-    private static OptionSpec.Builder option(Setting<?> setting, SettingSpelling spelling) {
+    private static OptionSpec.Builder option(Setting<?> setting) {
         ValueType<?> type = setting.type();
         String repeatable = type.arity() == ValueType.Arity.REPEATED ? " Repeatable." : "";
-        OptionSpec.Builder option = OptionSpec.builder(spelling.option())
+        OptionSpec.Builder option = OptionSpec.builder(setting.option())
                 .description(setting.description() + repeatable)
                 .userObject(setting.role().group());
         return switch (type.arity()) {
@@ -43,8 +37,7 @@ public record SettingOptions(List<Setting<?>> settings) {
     public SettingValues read(CommandSpec command) {
         SettingValues values = SettingValues.NONE;
         for (Setting<?> setting : settings) {
-            List<String> texts = setting.spellings().stream()
-                    .flatMap(spelling -> command.findOption(spelling.option()).stringValues().stream()).toList();
+            List<String> texts = command.findOption(setting.option()).stringValues();
             if (!texts.isEmpty()) {
                 values = values.with(setting, setting.option(), texts);
             }
@@ -65,12 +58,10 @@ public record SettingOptions(List<Setting<?>> settings) {
         }
         for (Setting<?> setting : settings) {
             String fix = " has no effect on the command line; use " + setting.option();
-            for (SettingSpelling spelling : setting.spellings()) {
-                if (System.getProperty(spelling.systemProperty()) != null) {
-                    warnings.add("-D" + spelling.systemProperty() + fix);
-                } else if (environment.containsKey(spelling.variable())) {
-                    warnings.add(spelling.variable() + fix);
-                }
+            if (System.getProperty(setting.systemProperty()) != null) {
+                warnings.add("-D" + setting.systemProperty() + fix);
+            } else if (environment.containsKey(setting.variable())) {
+                warnings.add(setting.variable() + fix);
             }
         }
         return warnings;
