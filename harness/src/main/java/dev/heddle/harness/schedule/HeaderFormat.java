@@ -18,9 +18,6 @@ final class HeaderFormat {
     private static final List<String> OPTIONAL = List.of(
             "bugs", "target-options", "timing", "begins-at", "real", "properties", "skip-properties",
             "goes-past", "servers", "violation", ScheduleOrigin.KEY);
-    /** The current keys by their former spellings, which saved schedules may still have. */
-    private static final Map<String, String> RENAMED =
-            Map.of("invariants", "properties", "skip-invariants", "skip-properties");
     private static final int MAX_NODES = 1000;
 
     private record Line(String raw, String value, int number) {}
@@ -78,9 +75,9 @@ final class HeaderFormat {
                     file, number, "expected a header of the form 'key: value', or a blank line before the events");
         }
         String written = line.substring(0, colon);
-        String key = RENAMED.getOrDefault(written, written);
+        String key = FormerWords.current(written);
         if (!REQUIRED.contains(key) && !OPTIONAL.contains(key)) {
-            throw new ScheduleException(file, number, "unknown header '" + key + "'; known headers: "
+            throw new ScheduleException(file, number, "unknown header '" + written + "'; known headers: "
                     + String.join(", ", REQUIRED) + ", " + String.join(", ", OPTIONAL));
         }
         // Use trim() rather than strip(): Unicode whitespace is not escaped, so it must be preserved.

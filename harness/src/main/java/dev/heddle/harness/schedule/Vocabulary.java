@@ -2,15 +2,11 @@ package dev.heddle.harness.schedule;
 
 import dev.heddle.harness.support.text.Excerpt;
 import java.util.List;
-import java.util.Map;
 
 /** The kinds of event that can be read. */
 public record Vocabulary(List<Verb> verbs) {
     private static final int MAX_LISTED = 20;
     private static final int MAX_SHOWN = 40;
-
-    /** Former words and their replacements. They are still read, but never written. */
-    private static final Map<String, String> RENAMED = Map.of("settle", "recovery-phase");
 
     public Vocabulary {
         verbs = List.copyOf(verbs);
@@ -24,7 +20,7 @@ public record Vocabulary(List<Verb> verbs) {
     public Event parse(String line) {
         int space = line.indexOf(' ');
         String word = space < 0 ? line : line.substring(0, space);
-        String currentWord = RENAMED.getOrDefault(word, word);
+        String currentWord = FormerWords.current(word);
         for (Verb verb : verbs) {
             if (verb.word().equals(currentWord)) {
                 return verb.reader().apply(verb.form(), space < 0 ? "" : line.substring(space + 1));
