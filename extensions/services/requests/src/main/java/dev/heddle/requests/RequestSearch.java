@@ -5,6 +5,7 @@ import dev.heddle.requests.convert.OpenApiRequests;
 import dev.heddle.requests.convert.PostmanCollection;
 import dev.heddle.requests.convert.RequestFiles;
 import dev.heddle.requests.convert.RouteList;
+import dev.heddle.requests.document.ByteOrderMark;
 import dev.heddle.requests.document.DataTree;
 import dev.heddle.requests.document.DocumentReader;
 import dev.heddle.requests.document.OversizedDocumentException;
@@ -282,7 +283,7 @@ public final class RequestSearch {
     private String read(Path file) {
         try {
             boolean isTooLarge = Files.isRegularFile(file) && Files.size(file) > MAX_BYTES;
-            return isTooLarge ? "" : module.read(file).replaceFirst("^\uFEFF", "").replace("\r\n", "\n");
+            return isTooLarge ? "" : ByteOrderMark.strip(module.read(file)).replace("\r\n", "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

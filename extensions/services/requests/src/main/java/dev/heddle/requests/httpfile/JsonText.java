@@ -1,20 +1,19 @@
 package dev.heddle.requests.httpfile;
 
+import com.google.gson.JsonPrimitive;
 import dev.heddle.requests.document.DataTree;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Conversions between JSON text and maps, lists, strings, numbers and booleans. */
 final class JsonText {
     private static final String STRING = "(\"(?:[^\"\\\\]++|\\\\.)*+\")";
-    private static final Pattern STRING_OR_COMMENT = Pattern.compile(STRING + "|//.*|(?s:/\\*.*?\\*/)|\uFEFF");
+    private static final Pattern STRING_OR_COMMENT = Pattern.compile(STRING + "|//.*|(?s:/\\*.*?\\*/)");
     private static final Pattern STRING_OR_TRAILING_COMMA = Pattern.compile(STRING + "|,(?=\\s*+[}\\]])");
-    private static final Pattern CONTROL_CHARACTER = Pattern.compile("\\p{Cntrl}");
 
     private JsonText() {}
 
@@ -36,7 +35,7 @@ final class JsonText {
 
     private static String write(Object value) {
         if (value instanceof String text) {
-            return quote(text);
+            return new JsonPrimitive(text).toString();
         }
         if (value instanceof List<?> items) {
             return items.stream().map(JsonText::write).collect(Collectors.joining(",", "[", "]"));
@@ -49,11 +48,5 @@ final class JsonText {
             return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
         }
         return String.valueOf(value);
-    }
-
-    private static String quote(String text) {
-        String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"");
-        return '"' + CONTROL_CHARACTER.matcher(escaped).replaceAll(
-                control -> Matcher.quoteReplacement("\\u%04x".formatted((int) control.group().charAt(0)))) + '"';
     }
 }
