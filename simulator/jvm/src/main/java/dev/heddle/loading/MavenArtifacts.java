@@ -1,10 +1,11 @@
 package dev.heddle.loading;
 
 import dev.heddle.harness.support.file.WholeFile;
-import java.io.BufferedReader;
+import dev.heddle.harness.support.process.ProgramRun;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,6 +81,7 @@ public final class MavenArtifacts {
         try {
             List<String> command = new ArrayList<>(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
+                    "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8",
                     "-cp", resolverClasspath(), RESOLVER, result.toString()));
             command.addAll(artifacts);
             run(command, resolverProperties(system));
@@ -124,22 +126,13 @@ public final class MavenArtifacts {
     }
 
     private static void run(List<String> command, Properties properties) throws IOException {
-        Process resolver = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try (BufferedReader output = resolver.inputReader()) {
-            try (OutputStream input = resolver.getOutputStream()) {
-                properties.store(input, null);
-            }
-            String errors = output.lines().collect(Collectors.joining(": "));
-            // onExit() needs the default executor of CompletableFuture, which may not run once a simulation has
-            // started.
-            if (resolver.waitFor() != 0) {
-                throw new IOException(errors);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } finally {
-            resolver.destroy();
+        // Only the stream form of store escapes the characters that are not ASCII.
+        ByteArrayOutputStream input = new ByteArrayOutputStream();
+        properties.store(input, null);
+        ProgramRun resolver = ProgramRun.of(
+                new ProcessBuilder(command).redirectErrorStream(true), input.toString(StandardCharsets.US_ASCII));
+        if (resolver.exit() != 0) {
+            throw new IOException(resolver.output().lines().collect(Collectors.joining(": ")));
         }
     }
 }

@@ -2,10 +2,9 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.invariant.coverage.ChangedLines.Hunk;
+import dev.heddle.harness.support.process.ProgramRun;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,16 +108,14 @@ final class GitChanges {
     /** @param problem the meaning of an exit code other than 0, with the remedy */
     private String git(Path directory, String problem, String... arguments) {
         String prefix = "cannot find the changes since '" + ref + "': ";
+        ProcessBuilder command = new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
+                .directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
         try {
-            Process git = new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
-                    .directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-            try (InputStream output = git.getInputStream()) {
-                String text = new String(output.readAllBytes(), StandardCharsets.UTF_8);
-                if (git.onExit().join().exitValue() != 0) {
-                    throw new UsageException(prefix + problem);
-                }
-                return text;
+            ProgramRun git = ProgramRun.of(command);
+            if (git.exit() != 0) {
+                throw new UsageException(prefix + problem);
             }
+            return git.output();
         } catch (IOException e) {
             throw new UsageException(prefix + "cannot run git; install it, or remove the setting 'since'", e);
         }

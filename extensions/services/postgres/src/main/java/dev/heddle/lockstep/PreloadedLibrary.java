@@ -44,7 +44,7 @@ public record PreloadedLibrary(Class<?> owner, String source) {
         return library;
     }
 
-    private static byte[] compile(Path source, Path library) throws InterruptedException {
+    private static byte[] compile(Path source, Path library) {
         try {
             RealWorld.output(new ProcessBuilder(
                     "cc", "-O2", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl", "-pthread"));
@@ -56,7 +56,7 @@ public record PreloadedLibrary(Class<?> owner, String source) {
     }
 
     /** Writes a build of the library. Returns the dynamic linker's error for it, or an empty string. */
-    private static String loadingError(Path library, byte[] build) throws IOException, InterruptedException {
+    private static String loadingError(Path library, byte[] build) throws IOException {
         Files.setPosixFilePermissions(Files.write(library, build), PosixFilePermissions.fromString("rwxr-xr-x"));
         ProcessBuilder probe = new ProcessBuilder("true");
         probe.environment().put("LD_PRELOAD", library.toString());

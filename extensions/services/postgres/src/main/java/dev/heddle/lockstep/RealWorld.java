@@ -1,11 +1,10 @@
 package dev.heddle.lockstep;
 
 import dev.heddle.harness.search.watchdog.Watchdog;
+import dev.heddle.harness.support.process.ProgramRun;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.thread.Unsimulated;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 
 /** Access to real files, sockets and programs from within a simulation. */
 public final class RealWorld {
@@ -55,15 +54,12 @@ public final class RealWorld {
      *
      * @throws IOException with that output as its message, if the program fails
      */
-    public static String output(ProcessBuilder command) throws IOException, InterruptedException {
-        Process process = command.redirectErrorStream(true).start();
-        process.getOutputStream().close();
-        try (InputStream printed = process.getInputStream()) {
-            String text = new String(printed.readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (process.waitFor() != 0) {
-                throw new IOException(text.replaceAll("\\s*\\R\\s*", " | "));
-            }
-            return text;
+    public static String output(ProcessBuilder command) throws IOException {
+        ProgramRun run = ProgramRun.of(command.redirectErrorStream(true));
+        String text = run.output().strip();
+        if (run.exit() != 0) {
+            throw new IOException(text.replaceAll("\\s*\\R\\s*", " | "));
         }
+        return text;
     }
 }

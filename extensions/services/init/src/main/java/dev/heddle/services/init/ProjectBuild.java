@@ -1,6 +1,7 @@
 package dev.heddle.services.init;
 
 import dev.heddle.harness.support.file.ProjectDirectory;
+import dev.heddle.harness.support.process.ProgramRun;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.BuildTool;
 import java.io.File;
@@ -116,10 +117,8 @@ public record ProjectBuild(Path project, BuildTool tool) {
     /** Runs a program in the project's directory, and returns its output. */
     List<String> run(List<String> command, Consumer<String> log) throws IOException {
         Path file = Files.createDirectories(output()).resolve("build.log");
-        Process process = new ProcessBuilder(command).directory(project.toAbsolutePath().toFile())
-                .redirectErrorStream(true).redirectOutput(file.toFile()).start();
-        process.getOutputStream().close();
-        int exit = process.onExit().join().exitValue();
+        int exit = ProgramRun.of(new ProcessBuilder(command).directory(project.toAbsolutePath().toFile())
+                .redirectErrorStream(true).redirectOutput(file.toFile())).exit();
         List<String> lines = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList();
         if (exit != 0) {
             lines.stream().skip(Math.max(0, lines.size() - SHOWN_LINES)).forEach(log);
