@@ -234,7 +234,8 @@ class DependencyTest {
                 .should().dependOnClassesThat(resideInAnyPackage("dev.heddle.runner.request", "dev.heddle.runner.run",
                         "dev.heddle.runner.fork", "dev.heddle.loading..", "dev.heddle.requests..",
                         "dev.heddle.services.init")
-                        .or(nameMatching(".*\\.(CommandTree|FreshJvm|TargetSource|ResolvedTarget|ProcessBuilder)")))
+                        .or(nameMatching(".*\\.(CommandTree|FreshJvm|TargetSource|ResolvedTarget|ProcessBuilder"
+                                + "|JvmLauncher|ProgramRun)")))
                 .check(CLASSES);
     }
 

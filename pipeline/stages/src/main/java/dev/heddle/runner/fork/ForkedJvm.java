@@ -5,8 +5,8 @@ import dev.heddle.jvm.agent.AgentJar;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Interrupts;
 import dev.heddle.runner.process.JvmFlags;
+import dev.heddle.runner.process.JvmLauncher;
 import dev.heddle.runner.process.Launch;
-import dev.heddle.runner.process.ParentProcess;
 import dev.heddle.runner.process.TemporaryDirectories;
 import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
@@ -19,7 +19,6 @@ import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.verdict.Status;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +89,7 @@ public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
             Path requestFile = Files.writeString(fileIn(directory, "request.json"), request.json());
             Path resultFile = fileIn(directory, "result.json");
             List<String> program = List.of(REQUEST_MAIN, requestFile.toString(), resultFile.toString());
-            int exit = await(withSettings(request.settings()).builder(flags(request), program, directory), log);
+            int exit = await(withSettings(request.settings()).start(logged(), flags(request), program, directory), log);
             if (Files.exists(resultFile)) {
                 return ResultFile.read(resultFile).withCasesRelativeTo(host.directory.toAbsolutePath());
             }
@@ -103,14 +102,14 @@ public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
     /** Runs a command line that the user has typed, and returns its exit code. */
     public int runCommand(List<String> arguments, Consumer<String> log) throws IOException {
         try (TemporaryDirectories temporary = new TemporaryDirectories()) {
-            return await(commandBuilder(arguments, temporary), log);
+            return await(startCommand(logged(), arguments, temporary), log);
         }
     }
 
     /** Like {@link #runCommand}, in the terminal of this JVM. */
     public int runInTerminal(List<String> arguments) throws IOException {
         try (TemporaryDirectories temporary = new TemporaryDirectories()) {
-            return exitCode(commandBuilder(arguments, temporary).inheritIO().start());
+            return exitCode(startCommand(new ProcessBuilder().inheritIO(), arguments, temporary));
         }
     }
 
@@ -134,29 +133,30 @@ public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
         return JvmFlags.ofTests(nanos, settings.limit(Settings.EXECUTIONS));
     }
 
-    private ProcessBuilder commandBuilder(List<String> arguments, TemporaryDirectories temporary) throws IOException {
-        List<String> program = Stream.concat(Stream.of(COMMAND_MAIN), arguments.stream()).toList();
-        return builder(JvmFlags.ofCommand(arguments), program, privateDirectory(temporary));
+    /** Returns a builder for a JVM whose output is logged. Two streams would have two readers, which reorder lines. */
+    private static ProcessBuilder logged() {
+        return new ProcessBuilder().redirectErrorStream(true);
     }
 
-    private ProcessBuilder builder(JvmFlags flags, List<String> program, Path temporary) throws IOException {
+    private Process startCommand(ProcessBuilder builder, List<String> arguments, TemporaryDirectories temporary)
+            throws IOException {
+        List<String> program = Stream.concat(Stream.of(COMMAND_MAIN), arguments.stream()).toList();
+        return start(builder, JvmFlags.ofCommand(arguments), program, privateDirectory(temporary));
+    }
+
+    private Process start(ProcessBuilder builder, JvmFlags flags, List<String> program, Path temporary)
+            throws IOException {
         List<String> words = new ArrayList<>(flags.before(options, host.environment));
-        for (String stream : List.of("stdout", "stderr", "sun.stdout", "sun.stderr")) {
-            words.add("-D" + stream + ".encoding=UTF-8");
-        }
+        words.addAll(List.of("-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8"));
         words.add(AgentJar.flag(fileIn(temporary, "agent.jar")));
         words.addAll(options);
         words.add("-cp");
         words.add(heddle.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
         words.addAll(program);
-        // A file can hold a classpath of any length, and keeps properties with passwords out of the process list.
-        Path file = Files.write(fileIn(temporary, "arguments"), words.stream().map(ForkedJvm::quoted).toList(),
-                Charset.defaultCharset());
-        ProcessBuilder builder = new ProcessBuilder(host.javaHome.resolve("bin/java").toString(), "@" + file);
+        builder.directory(host.directory.toAbsolutePath().toFile());
         builder.environment().clear();
         builder.environment().putAll(host.environment);
-        ParentProcess.bindToThisJvm(builder);
-        return builder.directory(host.directory.toAbsolutePath().toFile());
+        return new JvmLauncher(host.javaHome, fileIn(temporary, "arguments")).start(builder, words);
     }
 
     /** The files may hold secrets, and after Ctrl-C this JVM may exit before it has closed their directory. */
@@ -172,14 +172,8 @@ public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
         return file;
     }
 
-    private static String quoted(String word) {
-        return '"' + word.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\r", "\\r") + '"';
-    }
-
-    /** Starts the JVM, logs its output, and returns its exit code. */
-    private static int await(ProcessBuilder builder, Consumer<String> log) throws IOException {
-        // Two streams would have two readers, which reorder the lines.
-        Process process = builder.redirectErrorStream(true).start();
+    /** Logs the output of a JVM, and returns its exit code. */
+    private static int await(Process process, Consumer<String> log) throws IOException {
         process.getOutputStream().close();
         // Reading cannot be interrupted, and sbt cancels a task by interrupting its thread.
         CompletableFuture<Void> logged = CompletableFuture.runAsync(

@@ -37,7 +37,7 @@ public class FreshJvm {
     static final String CLASS_PATH = System.getProperty("java.class.path");
     /** The main class or the jar, followed by the arguments. */
     private static final String JAVA_COMMAND = System.getProperty("sun.java.command", "");
-    private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
 
     private final String mainClass;
     private final String classPath;
@@ -73,11 +73,10 @@ public class FreshJvm {
             if (!startsLikeThisJvm()) {
                 flags.add(AgentJar.flag(directory.resolve("agent.jar")));
             }
-            List<String> command = command(flags, arguments);
-            ProcessBuilder builder = new ProcessBuilder(command);
+            ProcessBuilder builder = new ProcessBuilder().redirectOutput(out.toFile()).redirectError(err.toFile());
             builder.environment().putAll(SecretOptions.GIVEN.environment());
-            ParentProcess.bindToThisJvm(builder);
-            Process process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
+            JvmLauncher launcher = new JvmLauncher(JAVA_HOME, directory.resolve("arguments"));
+            Process process = launcher.start(builder, command(flags, arguments));
             running.add(process);
             try {
                 if (abandoned) {
@@ -117,11 +116,9 @@ public class FreshJvm {
                 .filter(flag -> OWN.stream().noneMatch(flag::startsWith)).toList();
     }
 
-    /** Returns the command line for a JVM with the same binary, flags and classpath as this one. */
+    /** Returns the arguments of {@code java} for a JVM with the same flags and classpath as this one. */
     List<String> command(List<String> moreFlags, List<String> arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(JAVA);
-        command.addAll(inheritedFlags());
+        List<String> command = new ArrayList<>(inheritedFlags());
         command.addAll(moreFlags);
         command.addAll(startsLikeThisJvm() ? List.of("-jar", classPath) : List.of("-cp", classPath, mainClass));
         command.addAll(arguments);

@@ -13,7 +13,7 @@ public final class ParentProcess {
     private ParentProcess() {}
 
     /** Makes a child JVM exit if this one is killed. */
-    public static void bindToThisJvm(ProcessBuilder child) {
+    static void bindToThisJvm(ProcessBuilder child) {
         child.environment().put(VARIABLE, Long.toString(ProcessHandle.current().pid()));
     }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
@@ -33,6 +34,23 @@ class FreshJvmTest {
 
         assertEquals(List.of("-jar " + jar, jar + " Other"),
                 new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines().toList());
+    }
+
+    @Test
+    void aChildGetsItsArgumentsUnchangedButNotOnItsCommandLine() throws IOException {
+        List<String> arguments = List.of("", "a b", "\"'\\n", "one\ntwo\r\t", "#c", "@file", "*", "");
+
+        FreshJvm.Result child = new FreshJvm(Echo.class.getName()).run(List.of("-Dpassword=secret"), arguments);
+
+        assertEquals(arguments + " secret, listed: false", child.out(), child::err);
+    }
+
+    /** A program that prints its arguments and a property, and tells if the process list shows the property. */
+    public static final class Echo {
+        public static void main(String[] arguments) {
+            boolean isListed = ProcessHandle.current().info().commandLine().orElseThrow().contains("password");
+            System.out.print(Arrays.asList(arguments) + " " + System.getProperty("password") + ", listed: " + isListed);
+        }
     }
 
     /** Prints the last two words of the commands for two children. */
