@@ -46,9 +46,7 @@ final class Reductions {
         List<Reduction> all = new ArrayList<>(List.of(Reduction.ofWhole(Reductions::recoveryPhase),
                 Reductions::lastRounds, Reductions::rounds, Reductions::kind,
                 Reduction.ofWhole(Waits::longest), fewerNodes));
-        for (int size = execution.events().size() / 2; size > 1; size /= 2) {
-            all.add(chunks(size));
-        }
+        all.addAll(DeltaDebugging.halving(execution.events().size()));
         all.addAll(List.of(Reductions::single, Reductions::earlier, milderEvents));
         return all;
     }
@@ -128,16 +126,6 @@ final class Reductions {
                         .map(Renaming.of(Map.of(names.get(last), node))).toList()));
     }
 
-    /** Removes runs of adjacent events, except for the schedule's end: delta debugging (Zeller 2002). */
-    static Reduction chunks(int size) {
-        return (current, index) -> {
-            List<Event> events = current.events();
-            int end = Math.min(index + size, events.size() - (events.get(events.size() - 1).last() ? 1 : 0));
-            return index % size != 0 || index == end ? Stream.empty()
-                    : removing(current, i -> i >= index && i < end, List.of(Matching.FIRST_OF_KIND, Matching.IN_TURN));
-        };
-    }
-
     /** Removes an event, alone and with each event that ends it. If none can be removed, the execution is 1-minimal. */
     static Stream<Candidate> single(Execution current, int index) {
         return At.plain(current.events().get(index)) instanceof End ? Stream.empty()
@@ -170,7 +158,8 @@ final class Reductions {
                 .map(changed -> Candidate.of(current, Edits.moved(changed, index, session + 1)));
     }
 
-    private static Stream<Candidate> removing(Execution current, IntPredicate removed, List<Matching> matchings) {
+    /** Removes the events at some indices, with and without stretched waits, for each of the matching modes. */
+    static Stream<Candidate> removing(Execution current, IntPredicate removed, List<Matching> matchings) {
         List<Event> left = Edits.without(current.events(), removed);
         return Stream.of(Waits.stretched(left), left).distinct()
                 .flatMap(events -> matchings.stream().map(matching -> Candidate.of(current, events, matching)));

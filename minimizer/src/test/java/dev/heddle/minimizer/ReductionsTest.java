@@ -123,20 +123,6 @@ class ReductionsTest {
     }
 
     @Test
-    void chunksCoverEverything() {
-        List<Candidate> candidates = all(Reductions.chunks(2), EXPLANATION);
-        for (Event event : EXPLANATION.events()) {
-            assertTrue(candidates.stream().anyMatch(c -> !c.schedule().events().contains(event)), event.toString());
-        }
-    }
-
-    @Test
-    void chunksKeepTheEndOfASchedule() {
-        Execution timed = execution("at 1s crash n1", "at 2s crash n2", "at 3s crash n3", "at 4s end");
-        assertEquals("at 1s crash n1; at 2s crash n2; at 4s end", lines(all(Reductions.chunks(2), timed).get(0)));
-    }
-
-    @Test
     void recoveryPhaseIsRemovedOrReplacedByAHeal() {
         Execution chosen = execution("boot n1 @n1", "recovery-phase 10s");
         Execution recovered = new Execution(chosen.nodes(), chosen.schedule(), chosen.violation(), chosen.steps(),
