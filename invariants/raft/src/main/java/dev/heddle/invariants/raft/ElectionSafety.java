@@ -1,6 +1,8 @@
 package dev.heddle.invariants.raft;
 
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.RaftReport;
 import dev.heddle.harness.invariant.Violation;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -19,12 +21,11 @@ final class ElectionSafety extends RaftProperty {
 
     private static final long NONE = -1;
     private final long[] lastLed;
-    private final Map<Long, Integer> leaders;
+    private final Map<Long, Integer> leaders = new HashMap<>();
 
     ElectionSafety(int nodes) {
         lastLed = new long[nodes];
         Arrays.fill(lastLed, NONE);
-        leaders = new HashMap<>();
     }
 
     @Override
@@ -32,15 +33,33 @@ final class ElectionSafety extends RaftProperty {
         if (!view.leader() || view.term() == lastLed[node]) {
             return null;
         }
-        long term = view.term();
-        lastLed[node] = term;
-        Integer leader = leaders.putIfAbsent(term, node);
-        return leader == null || leader == node ? null : bothElected(cluster, leader, node, term);
+        lastLed[node] = view.term();
+        return elected(cluster, node, view.term(), RaftView.TERM);
     }
 
-    static Violation bothElected(Cluster cluster, int first, int second, long term) {
-        return Violation.of(ID, names(cluster, first, second),
-                cluster.name(first) + " and " + cluster.name(second) + " were both elected in term " + term)
-                .showing(RaftView.TERM);
+    /** Returns a monitor that takes the leaders from an adapter's reports, and reads no views. */
+    static Monitor ofReports() {
+        ElectionSafety safety = new ElectionSafety(0);
+        return new ReportMonitor() {
+            @Override
+            Violation check(RaftReport report, Cluster cluster) {
+                boolean leads = report.kind() == RaftReport.Kind.LEADS;
+                return leads ? safety.elected(cluster, report.node(), report.number(), report.subject()) : null;
+            }
+
+            @Override
+            public boolean judged() {
+                return !safety.leaders.isEmpty();
+            }
+        };
+    }
+
+    private Violation elected(Cluster cluster, int node, long term, String evidence) {
+        Integer first = leaders.putIfAbsent(term, node);
+        if (first == null || first == node) {
+            return null;
+        }
+        String detail = cluster.name(first) + " and " + cluster.name(node) + " were both elected in term " + term;
+        return Violation.of(ID, names(cluster, first, node), detail).showing(evidence);
     }
 }

@@ -1,14 +1,10 @@
 package dev.heddle.invariants.raft;
 
-import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.RaftReport;
-import dev.heddle.harness.invariant.Violation;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /** Raft's invariants for a library that shows no {@link RaftView}, but whose adapter sends {@link RaftReport}s. */
@@ -18,7 +14,7 @@ public final class ReportedInvariants {
     /** @param catchUp the time in which a member that reaches a working leader must apply its entries */
     public static List<Invariant> all(Duration catchUp) {
         return List.of(
-                new Reported(ElectionSafety.ID, "reports of leaders", OneLeaderPerTerm::new, null),
+                new Reported(ElectionSafety.ID, "reports of leaders", ElectionSafety::ofReports, null),
                 new Reported(StateMachineSafety.ID, "reports of applied entries", AppliedEntries::new, null),
                 new Reported(TermSurvivesRestart.ID, "reports of sent terms or votes, and a restart",
                         TermSurvivesRestart::new, null),
@@ -36,25 +32,6 @@ public final class ReportedInvariants {
         @Override
         public boolean builtIn() {
             return true;
-        }
-    }
-
-    private static final class OneLeaderPerTerm extends ReportMonitor {
-        private final Map<Long, Integer> leaders = new HashMap<>();
-
-        @Override
-        Violation check(RaftReport report, Cluster cluster) {
-            Integer first =
-                    report.kind() == RaftReport.Kind.LEADS ? leaders.putIfAbsent(report.number(), report.node()) : null;
-            if (first == null || first == report.node()) {
-                return null;
-            }
-            return ElectionSafety.bothElected(cluster, first, report.node(), report.number()).showing(report.subject());
-        }
-
-        @Override
-        public boolean judged() {
-            return !leaders.isEmpty();
         }
     }
 }
