@@ -8,8 +8,6 @@ import akka.dispatch.Envelope;
 import akka.dispatch.sysmsg.DeathWatchNotification;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.dispatch.sysmsg.Watch;
-import dev.heddle.akka.actor.ActorHost;
-import dev.heddle.akka.actor.AkkaMessage;
 import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.jvm.thread.SimulatedThread;
@@ -19,10 +17,10 @@ import scala.collection.Iterator;
 final class NodeRef extends AddressRef {
     private static final long serialVersionUID = 1;
 
-    private final transient ActorHost host;
+    private final transient SharedHost host;
     private final transient NodeSlot slot;
 
-    NodeRef(ActorHost host, ActorPath path, NodeSlot slot) {
+    NodeRef(SharedHost host, ActorPath path, NodeSlot slot) {
         super(host.system().provider(), path);
         this.host = host;
         this.slot = slot;
@@ -33,7 +31,7 @@ final class NodeRef extends AddressRef {
         Envelope envelope = Envelope.apply(message, sender, host.system());
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null && from.node() != slot.node) {
-            host.jvm().port().send(AkkaMessage.remote(from, slot.receiver(), envelope, host.texts()));
+            host.sendRemote(from, slot.receiver(), envelope);
         } else if (slot.top != null) {
             slot.top.cell().sendMessage(envelope);
         }

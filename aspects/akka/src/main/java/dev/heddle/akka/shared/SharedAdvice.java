@@ -11,7 +11,6 @@ import akka.dispatch.sysmsg.Terminate;
 import akka.pattern.PromiseActorRef;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
-import dev.heddle.akka.actor.AkkaMessage;
 import dev.heddle.akka.actor.NoClusterException;
 import dev.heddle.akka.actor.Receiver;
 import dev.heddle.harness.world.disk.ProcessEnded;
@@ -119,8 +118,7 @@ public final class SharedAdvice {
         SharedHost host = host();
         Receiver remote = host == null ? null : host.asks.remoteAsk(ask, SimulatedThread.currentOwner());
         if (remote != null) {
-            Envelope envelope = Envelope.apply(message, sender, host.system());
-            host.jvm().port().send(AkkaMessage.remote(SimulatedThread.currentOwner(), remote, envelope, host.texts()));
+            host.sendRemote(SimulatedThread.currentOwner(), remote, Envelope.apply(message, sender, host.system()));
         }
         return remote != null;
     }

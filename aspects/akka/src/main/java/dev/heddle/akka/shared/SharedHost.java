@@ -14,6 +14,7 @@ import dev.heddle.akka.actor.ActorIdentity;
 import dev.heddle.akka.actor.AkkaMessage;
 import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.akka.actor.ControlledCell;
+import dev.heddle.akka.actor.Receiver;
 import dev.heddle.akka.actor.ScheduledMailbox;
 import dev.heddle.akka.persistence.DatabaseAdvice;
 import dev.heddle.akka.persistence.DatabaseCalls;
@@ -199,13 +200,17 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
 
     // ---- messages between nodes ----
 
+    /** Puts a message for another node into the buffer. It may be for an actor, a node's address or an ask. */
+    void sendRemote(Endpoint from, Receiver to, Envelope envelope) {
+        port.send(AkkaMessage.remote(from, to, envelope, texts()));
+    }
+
     @Override
     protected boolean tryDivert(ScheduledMailbox receiver, Envelope envelope) {
         Endpoint to = receiver.actor().endpoint();
         Endpoint from = to == null ? null : sender(envelope);
         if (from != null && from.node() != to.node()) {
-            NodeSlot slot = slot(to.node());
-            port.send(AkkaMessage.remote(from, slot.receiver(receiver.actor()), envelope, texts()));
+            sendRemote(from, slot(to.node()).receiver(receiver.actor()), envelope);
             return true;
         }
         return to != null && !to.node().up();
