@@ -531,7 +531,7 @@
               </includes>
               <excludes>
                 <exclude>**/target/**</exclude>
-                <!-- Tests that other people have written, in their own style. -->
+                <!-- Examples of ordinary tests, which keep a style of their own. -->
                 <exclude>**/existing/ordinary/**</exclude>
               </excludes>
               <eclipse>

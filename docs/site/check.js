@@ -177,9 +177,12 @@ function checkLinks(documentation) {
   for (const page of new Set([...filesBelow('.', '.md'), ...documentation])) {
     brokenLinksOf(page).forEach(link => fail(page, `broken link '${link.text}'`))
   }
-  const listed = ['docs/README.md', ...linksOf('docs/README.md').map(link => link.file)]
-  documentation.filter(page => page.startsWith('docs/') && !listed.includes(page))
-    .forEach(page => fail(page, 'not in the table of contents; add it to docs/README.md'))
+  for (const page of documentation.filter(page => page.startsWith('docs/') && page !== 'docs/README.md')) {
+    const contents = page.startsWith('docs/upstream/') ? 'docs/bugs-found.md' : 'docs/README.md'
+    if (!linksOf(contents).some(link => link.file === page)) {
+      fail(page, `not in the table of contents; add it to ${contents}`)
+    }
+  }
 }
 
 try {
