@@ -58,7 +58,8 @@ class ApiJarsTest {
                 .map(SourceTree.root()::relativize)
                 .filter(file -> file.toString().contains("main") && !file.startsWith("examples")
                         && !file.startsWith("raft-target") && !file.startsWith("tools/maven-plugin")
-                        && !file.startsWith("checks") && !file.startsWith("services"))
+                        && !file.startsWith("checks")
+                        && !file.toString().matches("extensions/services/(kafka|postgres)/.*"))
                 .map(file -> simpleName(file.getFileName().toString()))
                 .collect(Collectors.toSet()));
         assertTrue(used.containsAll(Set.of("Scenario", "Property", "Heddle")), used.toString());
@@ -72,7 +73,7 @@ class ApiJarsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"akka, aspects/akka/target/newest", "pekko, aspects/pekko/target/newest"})
+    @CsvSource({"akka, tools/bundles/akka/target/newest", "pekko, tools/bundles/pekko/target/newest"})
     void areEnoughToCompileAClusterScenario(String library, String jars, @TempDir Path directory) throws IOException {
         List<String> classPath = new ArrayList<>(apiJars(library).stream().map(Path::toString).toList());
         try (Stream<Path> files = Files.list(SourceTree.root().resolve(jars))) {

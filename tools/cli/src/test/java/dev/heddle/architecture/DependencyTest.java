@@ -131,7 +131,8 @@ class DependencyTest {
         for (String module : List.of("dev.heddle.report..", "dev.heddle.debugger..")) {
             classes().that().resideInAPackage(module)
                     .should().onlyDependOnClassesThat(resideInAnyPackage(
-                            module, "dev.heddle.minimizer..", "dev.heddle.harness..", "com.google.gson..", "java.."))
+                            module, "dev.heddle.minimizer..", "dev.heddle.harness..", "com.google.gson..", "java..",
+                            "org.jspecify.."))
                     .check(CLASSES);
         }
     }

@@ -17,12 +17,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The checks of the list and the register, against the general search, on 100,000 histories. Half are damaged. */
+/** The checks of the list and the register, against the general search, on generated histories. Half are damaged. */
 class AgreementTest {
-    private static final int HISTORIES = 50_000;
     private static final int MAX_OPERATIONS = 9;
     private static final int MAX_CONCURRENT = 4;
 
@@ -141,9 +141,20 @@ class AgreementTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void bothChecksGiveTheSameVerdict(boolean isList) {
+        assertAgreement(isList, 1_000);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void bothChecksAgreeOnManyHistories(boolean isList) {
+        assertAgreement(isList, 50_000);
+    }
+
+    private static void assertAgreement(boolean isList, int histories) {
         Data data = new Data(isList);
         int violations = 0;
-        for (int seed = 0; seed < HISTORIES; seed++) {
+        for (int seed = 0; seed < histories; seed++) {
             boolean isDamaged = seed % 2 == 1;
             ScriptedWorkload history = new Generator(data, seed, isDamaged).run();
             Monitor general = Linearizability.of(data).withReplies(AgreementTest::meaningOf)
@@ -155,6 +166,6 @@ class AgreementTest {
             assertTrue(isDamaged || !isViolated);
             violations += isViolated ? 1 : 0;
         }
-        assertTrue(violations > HISTORIES / 10, violations + " violations");
+        assertTrue(violations > histories / 10, violations + " violations");
     }
 }

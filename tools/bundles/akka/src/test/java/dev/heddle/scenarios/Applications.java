@@ -176,9 +176,9 @@ final class Applications {
 
     private static void changesDirectories() throws Exception {
         System.out.println("deleted " + new File("target/classes").delete());
-        Files.move(Path.of("target/classes/dev/heddle/api"), Path.of("target/moved"));
+        Files.move(Path.of("target/classes/META-INF"), Path.of("target/moved"));
         try (Stream<Path> moved = Files.walk(Path.of("target/moved"))) {
-            System.out.println("moved " + moved.anyMatch(file -> file.endsWith("Actors.class")));
+            System.out.println("moved " + moved.anyMatch(file -> file.toString().endsWith(".txt")));
         }
         Thread.sleep(Long.MAX_VALUE);
     }
