@@ -44,7 +44,8 @@ function stage(page, published) {
 }
 
 function writeJavadoc() {
-  run('mvn', ['-B', '-q', '-Dmaven.test.skip', '-pl', 'aspects/akka,aspects/pekko,extensions/services/kafka,extensions/services/postgres',
+  run('mvn', ['-B', '-q', '-Dmaven.test.skip', '-pl',
+    'aspects/akka,aspects/pekko,extensions/services/kafka,extensions/services/postgres',
     '-am', 'package',
     'dependency:build-classpath', '-Dmdep.outputFile=target/class-path.txt'])
   const classPath = ['aspects/akka', 'aspects/pekko', 'extensions/services/kafka', 'extensions/services/postgres', 'tools/junit']

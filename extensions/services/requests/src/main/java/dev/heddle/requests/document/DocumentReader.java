@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The entry to the converters in {@code extensions/services/documents}. Their libraries are nested jars, which only a separate class
+ * The entry to the converters in {@code heddle-documents}. Their libraries are nested jars, which only a separate class
  * loader sees, so no application finds Heddle's Jackson in place of its own.
  */
 public final class DocumentReader {
