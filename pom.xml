@@ -682,8 +682,8 @@
 
                       <!-- NullAway also checks the packages of the API, which are @NullMarked. -->
                       -Xep:NullAway:ERROR
-                      -XepOpt:NullAway:AnnotatedPackages=dev.heddle.harness,dev.heddle.minimizer,dev.heddle.runner,dev.heddle.services,dev.heddle.frameworks
-                      -XepOpt:NullAway:UnannotatedSubPackages=dev.heddle.services.(init|trials.list|trials.data|trials.explanation)
+                      -XepOpt:NullAway:AnnotatedPackages=dev.heddle.harness,dev.heddle.minimizer,dev.heddle.runner,dev.heddle.extensions,dev.heddle.frameworks
+                      -XepOpt:NullAway:UnannotatedSubPackages=dev.heddle.extensions.(init|trials.list|trials.data|trials.explanation)
                       -XepOpt:NullAway:CustomContractAnnotations=dev.heddle.harness.support.Contract
 
                       <!-- These ask for Guava or for Error Prone's annotations, and Heddle depends on neither. -->

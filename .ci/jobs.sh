@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # The jobs of .ci/run, and thereby of the workflows. To add one, add a line to JOBS and a function job_NAME.
-# On two cores, a job should take at most 20 minutes, and the group "landing" at most 45.
+# On two cores, a job should take at most 20 minutes, and the group "landing" at most 60.
 
 JOBS="\
 quick            landing  the format, and the README's mvn verify

@@ -1,5 +1,7 @@
 package dev.heddle.cli;
 
+import dev.heddle.extensions.init.FirstScenario;
+import dev.heddle.extensions.init.RequestOutcomes;
 import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.requests.RequestSearch.NewFile;
@@ -16,8 +18,6 @@ import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
-import dev.heddle.services.init.FirstScenario;
-import dev.heddle.services.init.RequestOutcomes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -234,7 +234,7 @@ class DependencyTest {
         noClasses().that().resideInAPackage("dev.heddle.runner.result").or().haveSimpleName("MergeCommand")
                 .should().dependOnClassesThat(resideInAnyPackage("dev.heddle.runner.request", "dev.heddle.runner.run",
                         "dev.heddle.runner.fork", "dev.heddle.loading..", "dev.heddle.requests..",
-                        "dev.heddle.services.init")
+                        "dev.heddle.extensions.init")
                         .or(nameMatching(".*\\.(CommandTree|FreshJvm|TargetSource|ResolvedTarget|ProcessBuilder"
                                 + "|JvmLauncher|ProgramRun)")))
                 .check(CLASSES);

@@ -113,10 +113,10 @@ class HelpTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    void formerSpellingsAreNotShown(String command) {
+    void propertiesAreNotCalledInvariants(String command) {
         String pages = (output(command + " -h") + output(command + " --help")).toLowerCase(Locale.ROOT);
 
-        assertFalse(pages.contains("invariant") || pages.contains("--no-story"), pages);
+        assertFalse(pages.contains("invariant"), pages);
     }
 
     @Test

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.extensions.init.BuiltModule;
+import dev.heddle.extensions.init.FirstScenario;
+import dev.heddle.extensions.init.MainClass;
+import dev.heddle.extensions.init.ProjectBuild;
 import dev.heddle.requests.RequestSearch.NewFile;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.services.init.BuiltModule;
-import dev.heddle.services.init.FirstScenario;
-import dev.heddle.services.init.MainClass;
-import dev.heddle.services.init.ProjectBuild;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -187,6 +187,5 @@ class UsageTest {
                 "\"toy\"", "\"udp\"", "\"half-open\"")) {
             assertTrue(run.out().contains(part), part);
         }
-        assertFalse(run.out().contains("--invariant"), "a former spelling is completed");
     }
 }

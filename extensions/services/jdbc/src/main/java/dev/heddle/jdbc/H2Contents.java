@@ -1,8 +1,8 @@
 package dev.heddle.jdbc;
 
-import dev.heddle.services.trials.data.OutcomeSource;
-import dev.heddle.services.trials.data.StoredPayloads;
-import dev.heddle.services.trials.outcome.Fact;
+import dev.heddle.extensions.trials.data.OutcomeSource;
+import dev.heddle.extensions.trials.data.StoredPayloads;
+import dev.heddle.extensions.trials.outcome.Fact;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.HexFormat;

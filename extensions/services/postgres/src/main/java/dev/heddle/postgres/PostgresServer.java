@@ -1,5 +1,8 @@
 package dev.heddle.postgres;
 
+import dev.heddle.extensions.trials.data.OutcomeSource;
+import dev.heddle.extensions.trials.data.StoredPayloads;
+import dev.heddle.extensions.trials.outcome.Fact;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.World;
@@ -16,9 +19,6 @@ import dev.heddle.lockstep.LockstepService;
 import dev.heddle.lockstep.ProcessTree;
 import dev.heddle.lockstep.RealWorld;
 import dev.heddle.lockstep.ServerDirectory;
-import dev.heddle.services.trials.data.OutcomeSource;
-import dev.heddle.services.trials.data.StoredPayloads;
-import dev.heddle.services.trials.outcome.Fact;
 import dev.heddle.system.property.NodeDownException;
 import java.io.IOException;
 import java.util.HashMap;

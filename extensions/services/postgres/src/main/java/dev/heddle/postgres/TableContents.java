@@ -1,13 +1,13 @@
 package dev.heddle.postgres;
 
+import dev.heddle.extensions.trials.data.OutcomeSource;
+import dev.heddle.extensions.trials.data.StoredPayloads;
+import dev.heddle.extensions.trials.data.TextDocuments;
+import dev.heddle.extensions.trials.outcome.Fact;
 import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.lockstep.LockstepService;
 import dev.heddle.lockstep.ProcessTree;
 import dev.heddle.lockstep.RealWorld;
-import dev.heddle.services.trials.data.OutcomeSource;
-import dev.heddle.services.trials.data.StoredPayloads;
-import dev.heddle.services.trials.data.TextDocuments;
-import dev.heddle.services.trials.outcome.Fact;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -24,7 +24,7 @@ public enum SpecialCase {
     /** Heddle's classes that the engine and the code under test exchange. They must be defined only once. */
     SHARED_BY_HEDDLE("dev.heddle.api.", "dev.heddle.system.", "dev.heddle.harness.", "dev.heddle.jvm.",
             "dev.heddle.loading.", "dev.heddle.invariants.", "dev.heddle.junit.", "dev.heddle.lockstep.",
-            "dev.heddle.postgres.", "dev.heddle.jdbc.", "dev.heddle.requests.", "dev.heddle.services."),
+            "dev.heddle.postgres.", "dev.heddle.jdbc.", "dev.heddle.requests.", "dev.heddle.extensions."),
     /** Heddle's classes that link to the application's libraries. The application's loader must define them. */
     LINKED_BY_HEDDLE("dev.heddle.api.akka.", "dev.heddle.akka.", "dev.heddle.api.pekko.", "dev.heddle.pekko.",
             "dev.heddle.aspects.", "dev.heddle.libraries.", "dev.heddle.frameworks."),

@@ -1,8 +1,8 @@
 package dev.heddle.runner.embedded;
 
+import dev.heddle.extensions.load.LoadTests;
+import dev.heddle.extensions.trials.Trials;
 import dev.heddle.runner.RunExtension;
-import dev.heddle.services.load.LoadTests;
-import dev.heddle.services.trials.Trials;
 import java.util.List;
 
 /** The extensions of every tool. They are listed, and not discovered, so that a missing jar cannot drop a check. */

@@ -2,11 +2,11 @@ package dev.heddle.api.jdbc;
 
 import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
+import dev.heddle.extensions.trials.data.OutcomeSources;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jdbc.H2Contents;
 import dev.heddle.jdbc.H2Server;
-import dev.heddle.services.trials.data.OutcomeSources;
 import dev.heddle.system.property.ReadStates;
 import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;

@@ -1,10 +1,10 @@
 package dev.heddle.api.kafka;
 
-import dev.heddle.services.trials.data.OutcomeSource;
-import dev.heddle.services.trials.data.StoredPayloads;
-import dev.heddle.services.trials.data.TextDocuments;
-import dev.heddle.services.trials.outcome.Fact;
-import dev.heddle.services.trials.outcome.FactSource;
+import dev.heddle.extensions.trials.data.OutcomeSource;
+import dev.heddle.extensions.trials.data.StoredPayloads;
+import dev.heddle.extensions.trials.data.TextDocuments;
+import dev.heddle.extensions.trials.outcome.Fact;
+import dev.heddle.extensions.trials.outcome.FactSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

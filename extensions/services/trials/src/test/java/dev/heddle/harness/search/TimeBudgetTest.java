@@ -3,11 +3,11 @@ package dev.heddle.harness.search;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.extensions.trials.Trials;
 import dev.heddle.harness.search.SearchClock.BudgetStage;
 import dev.heddle.harness.search.ledger.TrialStatus;
 import dev.heddle.harness.search.plan.random.MissingEvidence;
 import dev.heddle.harness.search.strategy.SweepLimits;
-import dev.heddle.services.trials.Trials;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;

@@ -3,6 +3,8 @@ package dev.heddle.harness.search;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.extensions.trials.Trials;
+import dev.heddle.extensions.trials.plan.sweep.CallSurvey;
 import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.run.Coordinator;
@@ -16,8 +18,6 @@ import dev.heddle.harness.search.strategy.SweepLimits;
 import dev.heddle.harness.search.trial.BatchRunner;
 import dev.heddle.harness.search.trial.RecordingReporter;
 import dev.heddle.harness.search.trial.TrialContext;
-import dev.heddle.services.trials.Trials;
-import dev.heddle.services.trials.plan.sweep.CallSurvey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,2 +1,0 @@
-/** A project's first scenario, which {@code heddle init} derives from the project's sources. */
-package dev.heddle.services.init;

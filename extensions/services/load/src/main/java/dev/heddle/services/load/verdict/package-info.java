@@ -1,2 +1,0 @@
-/** The verdict on one execution under load. */
-package dev.heddle.services.load.verdict;

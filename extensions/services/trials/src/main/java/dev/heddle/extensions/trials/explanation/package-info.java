@@ -1,0 +1,2 @@
+/** The explanation of two overlapping requests. */
+package dev.heddle.extensions.trials.explanation;

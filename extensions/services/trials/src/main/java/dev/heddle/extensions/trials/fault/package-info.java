@@ -1,0 +1,2 @@
+/** The injection of a fault at a call. */
+package dev.heddle.extensions.trials.fault;

@@ -1,2 +1,0 @@
-/** The judge of executions that play scripts, and its reference runs. */
-package dev.heddle.services.trials.check;

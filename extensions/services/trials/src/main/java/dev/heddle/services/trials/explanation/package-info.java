@@ -1,2 +1,0 @@
-/** The explanation of two overlapping requests. */
-package dev.heddle.services.trials.explanation;

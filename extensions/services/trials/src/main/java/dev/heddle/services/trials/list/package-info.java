@@ -1,2 +1,0 @@
-/** The client that sends a scenario's list of requests: those of a request file, or commands to actors. */
-package dev.heddle.services.trials.list;
