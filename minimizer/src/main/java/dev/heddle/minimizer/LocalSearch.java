@@ -109,7 +109,7 @@ public final class LocalSearch {
         if (!current.isScript()) {
             return isExpensive ? Reductions.essential(current) : reductions.apply(current);
         }
-        // The search has tried those of a stateless service, with restored rows instead of new starts.
+        // The search has tried the smaller scripts of a stateless service, with restored rows instead of new starts.
         boolean wereTried = isExpensive && current.isStatelessScript();
         return wereTried ? List.of() : List.of(Reduction.ofWhole(this::smallerScripts));
     }

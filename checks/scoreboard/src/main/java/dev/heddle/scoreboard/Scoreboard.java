@@ -1,5 +1,6 @@
 package dev.heddle.scoreboard;
 
+import java.util.stream.Stream;
 import dev.heddle.scoreboard.BugTable.Attempt;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -250,9 +251,10 @@ public final class Scoreboard {
     }
 
     private BugTable table(Path checkout) throws IOException {
-        // In the baseline checkout, the Kafka module is at the top level.
-        Path kafka = checkout
-                .resolve(Files.exists(checkout.resolve("kafka/pom.xml")) ? "kafka" : "extensions/services/kafka");
+        // Older checkouts have the Kafka module elsewhere.
+        Path kafka = Stream.of("kafka", "services/kafka").map(checkout::resolve)
+                .filter(module -> Files.exists(module.resolve("pom.xml"))).findFirst()
+                .orElse(checkout.resolve("extensions/services/kafka"));
         return BugTable.parse(Files.readString(directory.resolve("bugs.txt")),
                 kafka.resolve("target/heddle-kafka.jar").toString());
     }

@@ -5,9 +5,9 @@ import dev.heddle.report.explanation.Narration;
 import dev.heddle.system.scenario.ScenarioExtension;
 import java.util.Optional;
 
-/** An extension as the pipeline sees it. An empty result means that the request is not this extension's concern. */
+/** An extension that can also explain violations. */
 public interface RunExtension extends ScenarioExtension {
-    /** Explains a violation in a schedule of this extension's kind. */
+    /** Explains a violation. Returns empty if the schedule is not of this extension's kind. */
     default Optional<Explanation> explain(Narration narration) {
         return Optional.empty();
     }

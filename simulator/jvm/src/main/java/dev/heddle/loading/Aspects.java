@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 record Aspects(List<String> names, List<Path> locations, JoinPoints joinPoints) {
 
-    /** The list that each extension with aspects has. */
+    /** The resource that lists an extension's aspects. */
     private static final String OF_EXTENSION = "META-INF/heddle/extension.xml";
     private static final Pattern ASPECT = Pattern.compile("<aspect name=\"([^\"]+)\"");
 

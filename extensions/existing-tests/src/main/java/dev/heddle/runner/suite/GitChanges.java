@@ -1,5 +1,7 @@
 package dev.heddle.runner.suite;
 
+import java.io.UncheckedIOException;
+import java.io.InterruptedIOException;
 import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.invariant.coverage.ChangedLines.Hunk;
 import dev.heddle.harness.support.process.ProgramRun;
@@ -116,6 +118,8 @@ final class GitChanges {
                 throw new UsageException(prefix + problem);
             }
             return git.output();
+        } catch (InterruptedIOException e) {
+            throw new UncheckedIOException(e);
         } catch (IOException e) {
             throw new UsageException(prefix + "cannot run git; install it, or remove the setting 'since'", e);
         }

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The selections that need a list of the tests in a class. */
+/** Filters and wildcards, which must first list a class's tests. */
 final class TestListing {
     private static final int NAMED_TESTS = 5;
 

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 public final class ForeignCommands {
     /** The share of the draws with a unique outline estimates the chance that one more draw has a new outline. */
     private static final double MAX_UNIQUE_SHARE = 0.01;
-    /** Matches a word without the sign that its author may have taken for the start of a comment. */
+    /** Matches a word, without any {@code #}. */
     private static final Pattern WORD = Pattern.compile("[^#\\s]+");
     private static final String OPENING = "[({";
     private static final String CLOSING = "])}";

@@ -67,7 +67,8 @@ public final class Checker {
             }
         }
         String first = script.events().get(0).line();
-        return new Outcome.Diverged(new Divergence(1, first, "the target has no list of requests", List.of()));
+        String reason = "the target has no list of requests; correct the schedule's target, or delete the schedule";
+        return new Outcome.Diverged(new Divergence(1, first, reason, List.of()));
     }
 
     private Outcome withFindings(Outcome outcome, Header header) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** The findings that need no property: questions, server errors, and exceptions that keep recurring. */
 public record Health(Coordinator coordinator, Baseline baseline) {
-    /** The knowledge of what the last execution's requests do without faults. */
+    /** The behavior of the last execution's requests without faults. */
     public interface Baseline {
         /** Returns the finding for a server error, unless the error may be expected. */
         Optional<Finding> judge(ErrorReply error);
@@ -48,7 +48,7 @@ public record Health(Coordinator coordinator, Baseline baseline) {
         return coordinator.checks(finding.violation().invariant());
     }
 
-    /** A question remains one after a known defect, so that the same line accepts it. */
+    /** Attributes a failure to a known defect. Leaves a question as it is, so that its accepting line still matches. */
     public Finding attributed(Finding finding) {
         if (finding.isWarning()) {
             return finding;

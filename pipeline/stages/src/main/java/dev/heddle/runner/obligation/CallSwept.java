@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The obligation that a call which a request causes has failed in at least one way, and that a change has been lost
- * both before and after its effect.
+ * The obligation that a call which a request causes has failed in at least one way, and that the sweep has
+ * tried to lose a change both before and after its effect.
  *
  * @param cells the trials at the call, of the planner that requires it
  * @param estimate the end of a sentence about the time that all calls need, or an empty string

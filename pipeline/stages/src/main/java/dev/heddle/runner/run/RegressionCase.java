@@ -108,9 +108,9 @@ record RegressionCase(ReplayJudge judge, ResolvedTarget target, RunContext conte
         ForeignCommands foreign =
                 HangGuard.open(() -> new ForeignCommands(schedule().events(), target.target().workload()));
         return (recordsViolation ? foreign.all() : foreign.malformed()).stream().findFirst()
-                .map(event -> "the scenario sends no command like that in " + judge.saved().location(event) + " ('"
-                        + Excerpt.ofValue(judge.saved().text(event)) + "'), so the system may have ignored it; correct"
-                        + " the command, and give a comment a line of its own");
+                .map(event -> "the scenario never sends a command like '" + Excerpt.ofValue(judge.saved().text(event))
+                        + "' (" + judge.saved().location(event) + "), so the system may have ignored it; correct the"
+                        + " command, and give a comment a line of its own");
     }
 
     private CaseResult inconclusive(CaseResult judged, String origin) {

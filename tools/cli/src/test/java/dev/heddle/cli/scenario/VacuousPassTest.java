@@ -71,9 +71,9 @@ class VacuousPassTest {
             oversells | violation: in-stock | 'buy tea 1 '        | 10 | in-stock violated
             oversells | violation: in-stock | ' buy tea 1'        | 10 | in-stock violated
             oversells | violation: in-stock | 'buy tea 1 # again' | 14 | kept.schedule:10
-            oversells | violation: in-stock | 'wave # again'      | 14 | the scenario sends no command like that
-            oversells | violation: in-stock | buy  tea 1          | 14 | the scenario sends no command like that
-            oversells | violation: in-stock | byu tea 1           | 14 | the scenario sends no command like that
+            oversells | violation: in-stock | 'wave # again'      | 14 | the scenario never sends a command like
+            oversells | violation: in-stock | buy  tea 1          | 14 | the scenario never sends a command like
+            oversells | violation: in-stock | byu tea 1           | 14 | the scenario never sends a command like
             oversells | violation: in-stock | buy tae 1           | 14 | .waives("replayed:kept.schedule")
             oversells | violation: in-stock | look                |  0 | passed
             oversells | violation: in-stock | buy tea 0           |  0 | passed

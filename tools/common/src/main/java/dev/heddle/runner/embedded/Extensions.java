@@ -7,7 +7,7 @@ import java.util.List;
 
 /** The extensions of every tool. They are listed, and not discovered, so that a missing jar cannot drop a check. */
 public final class Extensions {
-    /** The order is that of their trials, and so is part of every seed's result. */
+    /** The extensions in the order of their trials. Reordering them changes every seed's result. */
     public static final List<RunExtension> ALL = List.of(new Trials(), new LoadTests());
 
     private Extensions() {}

@@ -25,7 +25,12 @@ record RepeatedStubCall(SelfCheck check, String method, long count, long serialC
         return callsIn(run.transcript()).stream().distinct()
                 .map(method -> new RepeatedStubCall(
                         check, method, countOf(method, run.transcript()), mostOf(method, references)))
-                .filter(call -> call.count > 1 && call.count > call.serialCount).findFirst();
+                .filter(RepeatedStubCall::isRepeated).findFirst();
+    }
+
+    /** A fake that changes in the serial runs is no stub, so those count none of its calls. */
+    private boolean isRepeated() {
+        return serialCount > 0 && count > serialCount;
     }
 
     private static List<String> callsIn(Transcript run) {
@@ -44,8 +49,8 @@ record RepeatedStubCall(SelfCheck check, String method, long count, long serialC
     Finding question() {
         String cause = check == SelfCheck.ISOLATION ? "when two requests overlap" : "when a call fails";
         String detail = cause + ", " + method + " is called " + Quantity.of(count, "time") + ", but at most "
-                + Quantity.of(serialCount, "time") + " in a serial run; its fake keeps no record of that, so it may be"
-                + " a query, or repeat an effect";
+                + Quantity.of(serialCount, "time") + " in a serial run; that is harmless for a query, but if the call"
+                + " has an effect, let the fake record it";
         String topic = method + " is called again";
         return new Finding(new Violation(check.id(), List.of(), topic, detail), Finding.Weight.QUESTION, topic, topic);
     }

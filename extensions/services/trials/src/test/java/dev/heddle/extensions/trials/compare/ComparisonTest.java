@@ -115,7 +115,7 @@ class ComparisonTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 1, true", "2, 2, false", "1, 0, false", "1, 2, false"})
+    @CsvSource({"2, 1, true", "2, 2, false", "2, 0, false", "1, 2, false"})
     void aStubThatGetsMoreCallsThanInAnySerialRunIsAQuestion(int inOverlap, int inSerialRun, boolean asks) {
         Function<Integer, Transcript> charging = calls -> {
             Exchange.Work work = new Exchange.Work(List.of(), List.of(), false, Collections.nCopies(calls, "Bank.pay"));

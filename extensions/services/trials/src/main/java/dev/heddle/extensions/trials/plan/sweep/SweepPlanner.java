@@ -121,7 +121,7 @@ final class SweepPlanner implements Planner {
         return new SweepTrial(plan, TrialExecution.Pace.QUICK, tierOf(plan) == Tier.REQUIRED);
     }
 
-    /** Returns the next fault at the call of a required trial that has had no result, unless that is required too. */
+    /** Returns the next fault at the call of a required trial without a result, unless that fault is required too. */
     Optional<SweepTrial> substituteFor(SweepTrial trial) {
         if (!trial.isRequired()) {
             return Optional.empty();
