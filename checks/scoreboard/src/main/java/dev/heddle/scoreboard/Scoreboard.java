@@ -1,6 +1,5 @@
 package dev.heddle.scoreboard;
 
-import java.util.stream.Stream;
 import dev.heddle.scoreboard.BugTable.Attempt;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The command {@code checks/scoreboard/run}. See this module's README. */
 public final class Scoreboard {

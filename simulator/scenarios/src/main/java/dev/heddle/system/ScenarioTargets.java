@@ -128,7 +128,8 @@ public final class ScenarioTargets implements TargetFactory {
                 extensions.stream().flatMap(extension -> extension.listOf(spec).stream()).findFirst();
         Definition definition = PropertyCompiler.define(spec, list.map(ListClient.Factory::ofFile).orElse(List.of()));
         if (definition.hasList() && list.isEmpty()) {
-            throw new IllegalStateException(name + " has a list of requests, but no extension sends it; pass Extensions.ALL");
+            throw new IllegalStateException(
+                    name + " has a list of requests, but no extension sends it; pass Extensions.ALL");
         }
         DefinedScenario scenario = new DefinedScenario(definition, type.getClassLoader(), statics, list);
         Target target = new ScenarioTarget(scenario, plugin, extensions);

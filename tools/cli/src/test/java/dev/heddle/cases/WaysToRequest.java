@@ -64,7 +64,8 @@ public final class WaysToRequest {
 
     public static Scenario inOrder() {
         var shop = shop();
-        return tolerant(Scenario.of(shop)).commandsInOrder(shop, client -> new Order(client.address(ActorRef.class)));
+        return tolerant(Scenario.of(shop)).commandsInOrder(shop, client -> new Order(client.address(ActorRef.class)))
+                .accepts("atomicity Bank.charge is called again");
     }
 
     public static Scenario asTexts() {

@@ -1,12 +1,12 @@
 package dev.heddle.runner.suite;
 
-import java.io.UncheckedIOException;
-import java.io.InterruptedIOException;
 import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.invariant.coverage.ChangedLines.Hunk;
 import dev.heddle.harness.support.process.ProgramRun;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
