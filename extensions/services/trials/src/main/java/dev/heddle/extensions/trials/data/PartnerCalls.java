@@ -4,7 +4,6 @@ import dev.heddle.extensions.trials.outcome.Fact;
 import dev.heddle.extensions.trials.outcome.FactSource;
 import dev.heddle.harness.invariant.Leniency;
 import dev.heddle.harness.support.text.RequestKinds;
-import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.system.http.HttpMessage;
 import java.lang.reflect.Method;
@@ -39,11 +38,6 @@ public final class PartnerCalls implements OutcomeSource {
 
         private boolean returnsValue() {
             return !NO_VALUE.matcher(method.getGenericReturnType().getTypeName()).matches();
-        }
-
-        /** Returns true for a name such as {@code getRate}, which promises what a GET does. */
-        private boolean isNamedAsRead() {
-            return CallPurpose.of(method.getName()).consequence() == CallPurpose.Consequence.NONE;
         }
 
         private String name() {
@@ -97,7 +91,7 @@ public final class PartnerCalls implements OutcomeSource {
 
     @Override
     public List<String> stubCalls(ClientRequest request) {
-        return ofStubs().filter(method -> !method.isNamedAsRead())
+        return ofStubs()
                 .flatMap(method -> queries.getOrDefault(method, List.of()).stream()
                         .filter(cause -> cause == request).map(cause -> method.name()))
                 .toList();

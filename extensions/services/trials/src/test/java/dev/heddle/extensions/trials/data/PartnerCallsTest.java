@@ -95,13 +95,13 @@ class PartnerCallsTest {
     }
 
     @Test
-    void theCallsToAStubAreCountedUnlessTheyAreNamedAsReads() throws NoSuchMethodException {
+    void theCallsToAStubAreCountedWhateverTheirNames() throws NoSuchMethodException {
         call("store", "status", false);
         call("store", "put", true);
         call("stub", "status", false);
         call("stub", "status", false);
         call("stub", "getAndIncrement", false);
-        assertEquals(List.of("stub.status", "stub.status"), calls.stubCalls(request));
+        assertEquals(List.of("stub.status", "stub.status", "stub.getAndIncrement"), calls.stubCalls(request));
         assertEquals(List.of(), calls.stubCalls(ClientRequest.NONE));
     }
 
