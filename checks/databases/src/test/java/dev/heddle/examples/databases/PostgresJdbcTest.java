@@ -229,7 +229,10 @@ class PostgresJdbcTest {
     }
 
     private static Scenario contending(String sql) {
-        return completing(3, connection -> writeSlowly(connection, sql, 5)).tolerates(Fault.CRASH);
+        String test = PostgresJdbcTest.class.getName();
+        // A node that loses its connection exits, and begins anew after its restart.
+        return completing(3, connection -> writeSlowly(connection, sql, 5)).tolerates(Fault.CRASH).accepts(
+                "no-uncaught-exception exit by exception@" + test + ".contending from " + test + ".completing");
     }
 
     private static void writeSlowly(Connection connection, String sql, int seconds) throws Exception {

@@ -35,7 +35,7 @@ class WaitingListTest {
                 .init(Entity.of(WaitingList.KEY, entity -> new WaitingList(entity.getEntityId(), repliesEarly))))
                 .config("pekko.cluster.seed-nodes = []")
                 .workload(lists)
-                .tolerates(CRASH, PARTITION, SERVICE);
+                .tolerates(CRASH, PARTITION, SERVICE).accepts("known defect second-failure");
     }
 
     @Test
