@@ -224,7 +224,8 @@ final class ScriptValues {
         Matcher embedded = EMBEDDED.matcher(text);
         int end = 0;
         while (embedded.find()) {
-            ScriptTokens inner = new ScriptTokens(List.of(tokens.line().withText(embedded.group(1) + ";")));
+            ScriptTokens inner =
+                    new ScriptTokens((embedded.group(1) + ";").lines().map(tokens.line()::withText).toList());
             ScriptValues values = new ScriptValues(inner, locals, request);
             terms.add(new Verbatim(text.substring(end, embedded.start())));
             terms.addAll(values.closedBy(";", values.expression()));

@@ -50,6 +50,7 @@ class ScriptReaderTest {
         "SET('x', response.body.match(/(a)/g)[1])",
         "SET('x', response.body.a ? 1 : 2)",
         "SET('x', `${f(1)}`)",
+        "SET('x', `${response.body.a.join('\\n')}`)",
         "SET(name, 1)",
         "let n = response.body.n; n += 1; SET('x', n)",
         "let n = response.body.n - 1; SET('x', n)",
