@@ -26,7 +26,7 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <version>42.7.10</version>
+      <version>42.7.15</version>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -25,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kafka.cluster.Partition;
 import kafka.server.BrokerServer;
 import kafka.server.KafkaConfig;
@@ -103,9 +105,12 @@ final class BrokerProcess {
         new Formatter().setPrintStream(new PrintStream(OutputStream.nullOutputStream())).setNodeId(nodeId)
                 .setClusterId(CLUSTER_ID).setControllerListenerName("CONTROLLER").addDirectory(DIRECTORY)
                 .setMetadataLogDirectory(DIRECTORY).run();
-        for (Path path = Path.of(DIRECTORY, "bootstrap.checkpoint"); path != null; path = path.getParent()) {
-            try (FileChannel channel = FileChannel.open(path)) {
-                channel.force(true);
+        try (Stream<Path> files = Files.walk(Path.of(DIRECTORY))) {
+            Stream<Path> parents = Stream.iterate(Path.of(DIRECTORY).getParent(), Objects::nonNull, Path::getParent);
+            for (Path path : Stream.concat(files.sorted(), parents).toList()) {
+                try (FileChannel channel = FileChannel.open(path)) {
+                    channel.force(true);
+                }
             }
         }
     }

@@ -54,7 +54,7 @@ import java.util.stream.Stream;
 @Experimental
 public final class Kafka implements Service<Map<String, List<String>>> {
     /** The broker version. It supports client versions 2.1 and later. */
-    public static final String VERSION = "4.1.1";
+    public static final String VERSION = "4.4.0";
 
     private static final String MAIN = "kafka.Kafka";
     private static final Pattern ADDRESS = Pattern.compile("([A-Za-z][\\w.-]*|127\\.0\\.0\\.1):([0-9]{1,5})");
