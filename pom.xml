@@ -578,7 +578,7 @@
     <profile>
       <id>checks</id>
       <properties>
-        <test.tier>long &amp; !nightly</test.tier>
+        <test.tier>long &amp; !slow</test.tier>
       </properties>
       <modules>
         <module>checks/libraries</module>
@@ -657,26 +657,73 @@
       </modules>
     </profile>
 
-    <!-- Static analysis: mvn clean package -Plint -Dmaven.test.skip -->
+    <!-- Static analysis: mvn clean package -Plint -DskipTests -->
     <profile>
       <id>lint</id>
       <properties>
         <!-- Only here, because the new warnings of a later JDK must not break a user's build. -->
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+        <errorprone.checks>
+          <!-- These ask for Guava or for Error Prone's annotations, and Heddle depends on neither. -->
+          -Xep:DoNotCallSuggester:OFF
+          -Xep:ImmutableEnumChecker:OFF
+          -Xep:InlineMeSuggester:OFF
+          -Xep:StringSplitter:OFF
+          <!-- Records carry bytes and stacks as arrays, and such records are not compared. -->
+          -Xep:ArrayRecordComponent:OFF
+          <!-- Code about clauses names Clause.Type on most lines, where the full name adds nothing. -->
+          -Xep:BadImport:OFF
+          <!-- Ordinals index arrays in hot code, and rank the constants. -->
+          -Xep:EnumOrdinal:OFF
+          <!-- The futures are those of callbacks, which report their own results. -->
+          -Xep:FutureReturnValueIgnored:OFF
+          <!-- A pattern switch is slower in a hot loop, and would be linked on a simulated thread. -->
+          -Xep:IfChainToSwitch:OFF
+          <!-- A long SQL statement reads better as a named constant. -->
+          -Xep:InlineFormatString:OFF
+          <!-- Heddle intercepts methods that take a Date. -->
+          -Xep:JavaUtilDate:OFF
+          <!-- It objects to each method reference to a SortedMap or a SortedSet. -->
+          -Xep:JdkObsolete:OFF
+          <!-- Durations become doubles to be drawn at random or estimated, which needs no precision. -->
+          -Xep:LongDoubleConversion:OFF
+          <!-- A comment may explain just one parameter, if a summary would only repeat the name. -->
+          -Xep:MissingSummary:OFF
+          <!-- It objects to an early "return List.of()", but callers do not change such results. -->
+          -Xep:MixedMutabilityReturnType:OFF
+          <!-- Equal events, notes and failures are still different occurrences, so identity matters. -->
+          -Xep:ReferenceEquality:OFF
+        </errorprone.checks>
       </properties>
       <build>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>2.54.0</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>0.14.4</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
             <executions>
               <execution>
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
                     <arg>
-                      -Xplugin:ErrorProne ${errorprone.options}
+                      -Xplugin:ErrorProne ${errorprone.checks} ${errorprone.options}
                       <!-- Generated code is a translation of checked code. -->
                       -XepExcludedPaths:.*/target/generated-sources/.*
 
@@ -685,50 +732,33 @@
                       -XepOpt:NullAway:AnnotatedPackages=dev.heddle.harness,dev.heddle.minimizer,dev.heddle.runner,dev.heddle.extensions,dev.heddle.frameworks
                       -XepOpt:NullAway:UnannotatedSubPackages=dev.heddle.extensions.(init|trials.list|trials.data|trials.explanation)
                       -XepOpt:NullAway:CustomContractAnnotations=dev.heddle.harness.support.Contract
-
-                      <!-- These ask for Guava or for Error Prone's annotations, and Heddle depends on neither. -->
-                      -Xep:DoNotCallSuggester:OFF
-                      -Xep:ImmutableEnumChecker:OFF
-                      -Xep:InlineMeSuggester:OFF
-                      -Xep:StringSplitter:OFF
-                      <!-- Records carry bytes and stacks as arrays, and such records are not compared. -->
-                      -Xep:ArrayRecordComponent:OFF
-                      <!-- Code about clauses names Clause.Type on most lines, where the full name adds nothing. -->
-                      -Xep:BadImport:OFF
-                      <!-- Ordinals index arrays in hot code, and rank the constants. -->
-                      -Xep:EnumOrdinal:OFF
-                      <!-- The futures are those of callbacks, which report their own results. -->
-                      -Xep:FutureReturnValueIgnored:OFF
-                      <!-- A pattern switch is slower in a hot loop, and would be linked on a simulated thread. -->
-                      -Xep:IfChainToSwitch:OFF
-                      <!-- A long SQL statement reads better as a named constant. -->
-                      -Xep:InlineFormatString:OFF
-                      <!-- Heddle intercepts methods that take a Date. -->
-                      -Xep:JavaUtilDate:OFF
-                      <!-- It objects to each method reference to a SortedMap or a SortedSet. -->
-                      -Xep:JdkObsolete:OFF
-                      <!-- Durations become doubles to be drawn at random or estimated, which needs no precision. -->
-                      -Xep:LongDoubleConversion:OFF
-                      <!-- A comment may explain just one parameter, if a summary would only repeat the name. -->
-                      -Xep:MissingSummary:OFF
-                      <!-- It objects to an early "return List.of()", but callers do not change such results. -->
-                      -Xep:MixedMutabilityReturnType:OFF
-                      <!-- Equal events, notes and failures are still different occurrences, so identity matters. -->
-                      -Xep:ReferenceEquality:OFF
                     </arg>
                   </compilerArgs>
-                  <annotationProcessorPaths>
-                    <path>
-                      <groupId>com.google.errorprone</groupId>
-                      <artifactId>error_prone_core</artifactId>
-                      <version>2.54.0</version>
-                    </path>
-                    <path>
-                      <groupId>com.uber.nullaway</groupId>
-                      <artifactId>nullaway</artifactId>
-                      <version>0.14.4</version>
-                    </path>
-                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>
+                      -Xplugin:ErrorProne ${errorprone.checks} ${errorprone.options} -Xep:NullAway:OFF
+                      -XepExcludedPaths:.*/(${unlinted.tests}|target/generated-sources/.*)
+                    </arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>properties-maven-plugin</artifactId>
+            <version>1.5.0</version>
+            <executions>
+              <execution>
+                <phase>initialize</phase>
+                <goals><goal>read-project-properties</goal></goals>
+                <configuration>
+                  <files><file>${maven.multiModuleProjectDirectory}/.mvn/lint.properties</file></files>
                 </configuration>
               </execution>
             </executions>

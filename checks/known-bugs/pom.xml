@@ -13,7 +13,7 @@
   <name>Heddle: example known bugs</name>
 
   <properties>
-    <test.tier>!nightly</test.tier>
+    <test.tier>!slow</test.tier>
     <oldest.akka.version>2.6.0</oldest.akka.version>
     <middle.akka.version>2.6.14</middle.akka.version>
     <errorprone.options>-XepDisableAllWarnings</errorprone.options>

@@ -13,7 +13,7 @@
   <name>Heddle: checks of the network</name>
   <!-- Not bundled in heddle.jar. Tested like a user's project. -->
   <properties>
-    <test.tier>!nightly</test.tier>
+    <test.tier>!slow</test.tier>
     <pekko.version>1.1.5</pekko.version>
   </properties>
 

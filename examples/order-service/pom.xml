@@ -94,7 +94,7 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <version>42.7.10</version>
+      <version>42.7.15</version>
     </dependency>
     <dependency>
       <groupId>dev.heddle</groupId>
@@ -160,7 +160,7 @@
     <profile>
       <id>checks</id>
       <properties>
-        <test.tier>!nightly</test.tier>
+        <test.tier>!slow</test.tier>
       </properties>
     </profile>
   </profiles>

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 
 /**
  * The file {@code NAME.explanation} next to a saved {@code NAME.schedule}. Tests that check such a file are tagged
- * {@code nightly}. With the system property {@code explanations.renew}, they regenerate the file instead.
+ * {@code slow}. With the system property {@code explanations.renew}, they regenerate the file instead.
  */
 public final class ExplanationFile {
-    private static final String RENEW = "mvn test -Pchecks -Dtest.tier=nightly -Dexplanations.renew";
+    private static final String RENEW = "mvn test -Pchecks -Dtest.tier=slow -Dexplanations.renew";
     private static final Pattern FAILURE = Pattern.compile(
             "(?<headline>\\S+ violated\\b.*)\\R +when (?<schedule>.+) is replayed\\R\\R(?<body>(.+\\R)+)");
 

@@ -30,7 +30,7 @@ class BaselinesTest {
         "raft-58b, raft-58b, 28, 8", "raft-42, raft-42, 39, 16", "raft-66, raft-66, 29, 10", "raft-62, raft-62, 10, 4",
         "raft-62-leader-completeness, raft-62, 13, 5"
     })
-    @Tag("nightly")
+    @Tag("slow")
     void eachScheduleFailsOnlyWithItsBug(String name, String bug, int deliveries, int externals) {
         String file = DIRECTORY.resolve(name + ".schedule").toString();
         Schedule schedule = ScheduleFile.read(file).schedule();

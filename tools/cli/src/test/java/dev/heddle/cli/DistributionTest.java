@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the command line with the bundled Akka, Raft and ping-pong. */
 @Tag("long")
+@Tag("slow")
 class DistributionTest {
     private static final String PING_PONG = "dev.heddle.examples.pingpong.PingPongScenario";
     private static final Path CLASSES = Path.of("../../examples/protocols/target/classes");

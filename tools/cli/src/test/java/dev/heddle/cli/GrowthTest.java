@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Executions do not leak threads, classes, memory or actor systems. */
 @Tag("long")
+@Tag("slow")
 class GrowthTest {
     private static final long SLACK_BYTES = 3 << 20;
     private static final int SLACK_CLASSES = 60;

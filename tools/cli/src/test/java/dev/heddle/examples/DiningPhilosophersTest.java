@@ -17,7 +17,7 @@ class DiningPhilosophersTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/dining-philosophers");
     }

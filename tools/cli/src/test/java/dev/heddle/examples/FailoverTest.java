@@ -21,7 +21,7 @@ class FailoverTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/failover");
     }

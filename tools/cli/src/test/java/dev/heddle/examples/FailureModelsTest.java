@@ -62,7 +62,7 @@ class FailureModelsTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/failure-models");
     }

@@ -71,7 +71,7 @@ class RaftInvariantsTest {
 
     /** The saved schedules cover bugs that fuzzing rarely finds. */
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void savedSchedulesReproduceTheirBugs() throws IOException, ScheduleException {
         Bundled.keptSchedulesReplay("raft-target");
     }

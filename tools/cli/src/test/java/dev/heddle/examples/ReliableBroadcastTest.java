@@ -24,7 +24,7 @@ class ReliableBroadcastTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/reliable-broadcast");
     }

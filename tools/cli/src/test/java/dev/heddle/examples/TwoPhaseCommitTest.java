@@ -24,7 +24,7 @@ class TwoPhaseCommitTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void savedSchedulesReplay() throws Exception {
         Bundled.keptSchedulesReplay("examples/protocols/two-phase-commit");
     }

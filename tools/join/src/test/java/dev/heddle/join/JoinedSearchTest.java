@@ -56,6 +56,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs several members in one JVM. Executions are stubs that report a failure at given execution numbers. */
 @Tag("long")
+@Tag("slow")
 class JoinedSearchTest {
     private static final Tally ONE_EXECUTION = new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0);
 

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The explanations of five bugs that searches have found in jgroups-raft 1.1.4. Each must lead into the library. */
-@Tag("nightly")
+@Tag("slow")
 class JGroupsRaftBugsTest {
     @AutoClose
     private static final SavedSchedules SCHEDULES = new SavedSchedules(JGroupsRaftBugsTest.class);

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The explanations of bugs, most of which others have reported. Each explanation must name the known cause. */
-@Tag("nightly")
+@Tag("slow")
 class ExplanationsTest {
     @AutoClose
     private static final SavedSchedules SCHEDULES = new SavedSchedules(ExplanationsTest.class);

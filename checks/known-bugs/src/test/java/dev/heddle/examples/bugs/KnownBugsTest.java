@@ -79,16 +79,16 @@ class KnownBugsTest {
 
     @ParameterizedTest
     @MethodSource("ofAlpakka")
-    @Tag("nightly")
+    @Tag("slow")
     void rebalanceFailsOnlyWithTheAffectedVersion(KnownBug bug) throws Exception {
         clusterHasItsSavedExplanation(bug);
         assertInstanceOf(Outcome.Passed.class, SEARCH.replay(bug.scenario(), bug.unaffected()));
     }
 
-    /** Explaining these failures takes minutes, so the test runs only with {@code -Dtest.tier=nightly}. */
+    /** Explaining these failures takes minutes, so the test runs only with {@code -Dtest.tier=slow}. */
     @ParameterizedTest
     @MethodSource("ofClusters")
-    @Tag("nightly")
+    @Tag("slow")
     void clusterHasItsSavedExplanation(KnownBug bug) throws Exception {
         Outcome.Violated end = assertInstanceOf(Outcome.Violated.class, SEARCH.replay(bug.scenario(), bug.affected()));
         Path file = SEARCH.scheduleOf(bug.scenario());

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each library passes with timeouts and retries, and fails without either. */
-@Tag("nightly")
+@Tag("slow")
 class HttpClientsTest {
     @Test
     void apache() {

@@ -114,7 +114,7 @@ class SessionsTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void aDoubleChargeIsMinimizedToOneSessionWithOneStepAndOneFault() throws IOException {
         String explanation = finds("charged-once violated", () -> shop("fresh-key"));
 
@@ -126,7 +126,7 @@ class SessionsTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void aReadBackFindsALostOrder() {
         finds("but after recovery GET /orders/o1",
                 () -> durableShop().skipProperties("client-assertions", "charged-once").tolerates(Fault.CRASH));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the saved schedules reproduce the defects described in the README. */
-@Tag("nightly")
+@Tag("slow")
 class OpenDaylightTest {
     @Test
     void countsVotesOfEarlierTerms() {

@@ -81,7 +81,7 @@ class ClusterTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void findsThatNobodyTakesOverWithoutAResolver() {
         ExplanationFile.check(finds("available violated", () -> job()
                 .config("pekko.cluster.downing-provider-class = \"\"")
@@ -138,7 +138,7 @@ class ClusterTest {
 
     /** Replays the failing schedule saved under {@code src/test/heddle} instead of searching again. */
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void findsASeatThatForgetsItsCustomer() {
         ExplanationFile.check(finds("sold-once violated", () -> seats(Seat::inMemory)));
     }

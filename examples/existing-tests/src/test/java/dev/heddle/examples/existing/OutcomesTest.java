@@ -94,13 +94,13 @@ class OutcomesTest {
 
     /** The test with the deadline needs a run without throttling, in which the others exceed a limit. */
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void aBusyActorIsNoLivelockWhileAnotherFailureIsConfirmed() {
         judge("kits.BusyActors", 3).values().forEach(verdict -> assertOutcome(Status.PASSED, verdict));
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void nearlyAllRareRacesAreFound() {
         Set<String> found = judge("rare.RareRaces", 100).values().stream()
                 .filter(verdict -> verdict.status() == Status.FLAKY).map(TestVerdict::test).collect(Collectors.toSet());

@@ -19,9 +19,9 @@ class OrderServiceTest {
         return OrderServiceScenario.scenario(setup);
     }
 
-    /** Explaining these failures takes minutes, so the test runs only with {@code -Dtest.tier=nightly}. */
+    /** Explaining these failures takes minutes, so the test runs only with {@code -Dtest.tier=slow}. */
     @ParameterizedTest
-    @Tag("nightly")
+    @Tag("slow")
     @CsvSource({"fire-and-forget, never published; pekko_projection_offset_store", "early-commit, never processed",
         "random-id, processed twice", "renamed-field, produces null"})
     void aMistakeHasItsExplanation(String bug, String facts) throws Exception {

@@ -16,7 +16,7 @@ class QuotesTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void staysDownWithoutOne() {
         String message = assertThrows(AssertionError.class, () -> Heddle.settings().executions(1)
                 .minimizeTime(Duration.ofSeconds(10)).fuzz(() -> QuotesScenario.quotes(true))).getMessage();

@@ -57,7 +57,7 @@ class ShoppingCartTest {
 
     /** Replays the failing schedule saved under {@code src/test/heddle} instead of searching again. */
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     @Tag("long")
     void findsASnapshotThatChangesWhileItIsSaved() {
         ExplanationFile

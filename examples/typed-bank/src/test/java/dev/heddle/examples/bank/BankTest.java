@@ -119,7 +119,7 @@ class BankTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     @Tag("long")
     void savedSchedulesReproduceAViolation() throws IOException, ScheduleException {
         try (Stream<Path> files = Files.list(DIRECTORY.resolve("schedules"))) {

@@ -21,14 +21,14 @@ class WebShopTest {
 
     @Test
     @Tag("long")
-    @Tag("nightly")
+    @Tag("slow")
     void chargesTwiceWithoutAKey() {
         assertFails("charged-twice", () -> replaying("charged-twice").fuzz(WebShopScenario::noKey));
     }
 
     @Test
     @Tag("long")
-    @Tag("nightly")
+    @Tag("slow")
     void countsTwiceIfTheOffsetIsSavedLater() {
         assertFails("each-sale-once", () -> replaying("counted-twice").fuzz(WebShopScenario::atLeastOnce));
     }

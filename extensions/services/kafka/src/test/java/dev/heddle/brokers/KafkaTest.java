@@ -47,7 +47,7 @@ class KafkaTest {
     }
 
     @ParameterizedTest
-    @Tag("nightly")
+    @Tag("slow")
     @CsvSource({"commits-first, billing, orders-all-processed", "repeats, billing, orders-processed-once",
         "reverses, billing, orders-key-order", "acks-1, replication, orders-records-survive"})
     void aMistakeViolatesItsPropertyAndItsFixDoesNot(String bug, String scenario, String property) throws Exception {
@@ -72,7 +72,7 @@ class KafkaTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void aExplanationSpeaksOfRecordsAndRebalances() throws Exception {
         SCHEDULES.tells("repeats", "fetches \"o1\"", "in a rebalance");
     }

@@ -17,6 +17,7 @@ import org.junitpioneer.jupiter.SetSystemProperty;
 /** Hostile actors and scenarios, each with its exit code (see {@link Verdict}) and the beginning of the report. */
 @SetSystemProperty(key = Watchdog.PROPERTY, value = "4s")
 @Tag("long")
+@Tag("slow")
 class HostileActorsTest {
     private static final int NAME_WIDTH = 46;
     private static final int WIDTH = 108;

@@ -21,7 +21,7 @@ import org.junitpioneer.jupiter.SetSystemProperty;
  */
 @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
 @Tag("long")
-@Tag("nightly")
+@Tag("slow")
 class HostileTest {
     private static final int PLACE_WIDTH = 22;
 

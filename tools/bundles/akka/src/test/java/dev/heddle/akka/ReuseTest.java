@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A seed produces identical traces, regardless of what the actor system ran before. */
 @Tag("long")
+@Tag("slow")
 class ReuseTest {
     private static final int RUNS = 40;
 

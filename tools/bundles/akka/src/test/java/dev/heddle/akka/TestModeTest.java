@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Cuts and heals links with Artery's test mode, with and without Heddle. */
 @Tag("long")
+@Tag("slow")
 @SuppressWarnings("deprecation")
 class TestModeTest {
     @Test

@@ -34,7 +34,7 @@ class ClusterTargetTest {
     private Path directory;
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void shortStabilityGivesTwoSingletons() throws IOException {
         Path schedule = SCHEDULES.resolve("uneven-links.schedule");
         checkedExplanation(schedule);
@@ -46,7 +46,7 @@ class ClusterTargetTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void manyPartitionsAreExplainedBriefly() {
         List<String> explanation = checkedExplanation(SCHEDULES.resolve("eleven-events.schedule"));
         assertTrue(explanation.size() <= MAX_LINES, explanation.toString());
@@ -59,7 +59,7 @@ class ClusterTargetTest {
             second-failure | n3 .*resolver, which downs n1, n2 .DownIndirectlyConnected
             two-crashes | resolver, .*DownIndirectlyConnected
             """)
-    @Tag("nightly")
+    @Tag("slow")
     void defectsOfAkkaAreExplainedBriefly(String defect, String decision) {
         List<String> explanation = checkedExplanation(SCHEDULES.resolve(defect + ".schedule"));
         assertTrue(explanation.size() <= MAX_LINES && explanation.toString().matches(".*" + decision + ".*"),

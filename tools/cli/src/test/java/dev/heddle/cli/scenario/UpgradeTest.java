@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rolling upgrades between two classpaths, each of which has its own copy of Akka. */
 @Tag("long")
+@Tag("slow")
 class UpgradeTest {
     private static final String AKKA = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(jar -> jar.matches(".*(typesafe|scala-lang|agrona|reactive-streams|slf4j-api).*\\.jar"))

@@ -32,6 +32,7 @@ import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** The verdicts of tests that fail, hang, or leave the simulation. */
 @Tag("long")
+@Tag("slow")
 class SuiteRunTest {
     private static final String PACKAGE = "dev.heddle.awkward.";
 
