@@ -1,83 +1,138 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # The jobs of .ci/run, and thereby of the workflows. To add one, add a line to JOBS and a function job_NAME.
-# On two cores, a job should take at most 20 minutes, and the group "landing" at most 60.
 
+ENGINE='harness|invariants|minimizer|pipeline|raft-target'
+RUNTIME='simulator|aspects'
+
+# The columns are the name, the minutes on two cores, and the paths whose changes call for the job. A job may take
+# up to 20 minutes, and counts as 20 until it is timed. Of the jobs of one path, a landing prefers the earlier ones.
 JOBS="\
-quick            landing  the format, and the README's mvn verify
-long             landing  static analysis, and the long tests, with the searches for the Raft's eight bugs
-conformance      landing  the conformance suite, and Testcontainers
-end-to-end       landing  the command line, the scripts, and the quick rows of the scoreboard
-pages            landing  the documentation, and the report in a browser
-builds           landing  sbt and Gradle builds, among them Play, specs2 and a multi-JVM spec
-correct-clusters landing  the default search of three correct clustered applications, with three seeds
-slow             nightly  the slowest long tests of the product
-saved-schedules  nightly  the product's tests with the tag nightly, which mostly explain saved schedules
-pekko            nightly  the adapter's long tests on Pekko
-more-clusters    nightly  the default search of nine more correct clustered applications
-mutants          nightly  the default search of ten correct programs, and of their mutants
-kafka            nightly  the Kafka broker, and the order service
-examples         nightly  the long tests of the other examples
-libraries        nightly  the other tests in checks/: drivers, pools, caches and HTTP clients
-newest-releases  nightly  a round trip through the newest release of each of about twenty libraries
-reported-bugs    nightly  the tests of bugs in Akka, OpenDaylight and other projects
-known-bugs       nightly  the searches for Akka's known bugs, in affected and fixed versions
-maven-plugin     nightly  the Maven plugin's nested builds
-ways-in          nightly  the table of the ways in, and the remaining builds
-postgres         nightly  PostgreSQL: searches, repeatability and kills
-newest-postgres  nightly  PostgreSQL's tests with its newest release
-linux            nightly  the network inventory on real Linux, killed runs, and a full disk
-doc-commands     nightly  all commands of the documentation
-speed            nightly  the CPU time of typical commands, against a fixed commit
-scoreboard-1     nightly  one half of the scoreboard
-scoreboard-2     nightly  the other half"
+gate             12  .
+tools            13  $ENGINE|$RUNTIME|extensions|tools|examples/protocols
+core              6  $ENGINE|$RUNTIME
+adapters          3  harness|$RUNTIME|tools/bundles
+conformance       5  $RUNTIME|checks/(conformance|containers|scoreboard)|extensions/services/containers
+extensions        8  extensions|simulator
+end-to-end        3  .ci|heddle|pipeline|tools/(action|cli|common|release)|checks/benchmarks
+pages             3  README.md|docs|pipeline/report
+maven-plugin      5  tools/(maven-plugin|common|junit)
+builds            9  tools/(common|junit|gradle-plugin|gradle-marker|sbt-plugin|scala)|checks/ways-in
+correct-clusters  7  $RUNTIME|invariants|checks/correct-clusters
+examples         10  examples|extensions/existing-tests
+mutants-1        14  extensions/services/trials|checks/mutants
+mutants-2        12  extensions/services/trials|checks/mutants
+slow-tools       20  minimizer|pipeline|tools/(cli|common|join)|checks/explanation-files
+slow-akka        20  aspects|tools/bundles/akka
+pekko            20  aspects|tools/bundles
+kafka            12  extensions/services/kafka|examples/order-service
+postgres         20  extensions/services/(postgres|jdbc)
+libraries         7  aspects/libraries|extensions/services|checks/(consensus|databases|embedded-servers|libraries|network)
+more-clusters    20  aspects|checks/correct-clusters
+reported-bugs    20  checks/(known-bugs|explanations|opendaylight.*)
+known-bugs       20  checks/known-bugs
+newest-releases  20  checks/newest-releases
+newest-postgres  20  extensions/services/postgres
+ways-in          11  checks/ways-in|tools/action|action.yml
+linux            20  checks/network|.ci/kills
+doc-commands     20  docs
+speed            20  checks/benchmarks
+scoreboard-1     20  checks/scoreboard
+scoreboard-2     20  checks/scoreboard"
 
-LANDING_BUILDS=(gradle-guide sbt-guide sbt-multi-jvm sbt-play sbt-service sbt-specs2)
+MAIN_BUILDS=(gradle-guide sbt-guide sbt-multi-jvm sbt-play sbt-service sbt-specs2)
 
 # The job "speed" compares with this commit. Only a full hash can be fetched into a shallow clone.
 SPEED_BASELINE=d46b0db92f5b3e057a08f62804c6547f64d50f08
 
-# The quick job runs the tests without the tag "long", but it does not build the modules in checks/.
+# The gate runs the tests without the tag "long", except for those in checks/.
 LONG_TESTS=-Dtest.tier=long
+SLOW_TESTS='-Dtest.tier=long&slow'
 ALL_TESTS='-Dtest.tier=any()|none()'
 
-# Prints the suite of a test class. The last pattern matches any class, so no test can fall between the jobs.
-suite_of() { # the path of a class file
+# Prints the area of a module. The last pattern matches any module, so no test can fall between the jobs.
+area_of() { # the path of a module
     case $1 in
-        checks/containers/*/ComposeTest.class) echo libraries ;;
-        checks/conformance/* | checks/containers/* | checks/scoreboard/*) echo conformance ;;
-        checks/known-bugs/* | checks/explanations/* | checks/opendaylight*) echo reported-bugs ;;
+        checks/conformance | checks/containers | checks/scoreboard) echo conformance ;;
+        checks/known-bugs | checks/explanations | checks/opendaylight*) echo reported-bugs ;;
         checks/*) echo libraries ;;
-        tools/bundles/pekko/*) echo pekko ;;
-        examples/order-service/* | */KafkaTest.class) echo kafka ;;
-        */RaftInvariantsTest.class) echo product ;;
-        examples/* | */dev/heddle/examples/*) echo examples ;;
-        tools/join/* | */DistributionTest.class | */GrowthTest.class | */HostileActorsTest.class) echo slow ;;
-        */ReuseTest.class | */SuiteRunTest.class | */UpgradeTest.class | */WaitingTest.class) echo slow ;;
-        */TestModeTest.class) echo slow ;;
-        *) echo product ;;
+        examples/order-service | extensions/services/kafka) echo kafka ;;
+        examples/*) echo examples ;;
+        extensions/*) echo extensions ;;
+        tools/bundles/akka) echo akka ;;
+        tools/bundles/pekko) echo pekko ;;
+        tools/*) echo tools ;;
+        *) echo core ;;
     esac
 }
 
-# ---- the jobs that guard a landing ----
-
-job_quick() {
+job_gate() {
     step "the format; mvn -N spotless:apply corrects it"
     maven -q -N spotless:check
-    step "the quick tests ($(java -version 2>&1 | head -n 1))"
-    maven_tests verify
+    build
+    step "the README's tests ($(java -version 2>&1 | head -n 1))"
+    maven_tests verify -Dmaven.main.skip
+    step "a nested build with the Maven plugin"
+    run_nested_builds -Dinvoker.test=finds
+    step "the quick rows of the scoreboard"
+    checks/scoreboard/run quick
 }
 
-job_long() {
+job_core() {
+    build
+    run_tests core "$LONG_TESTS"
+}
+
+# The profile "checks" selects the tags of this job and the next: all that the gate leaves out, except for "slow".
+job_tools() {
+    build
+    run_tests tools
+}
+
+job_adapters() {
+    build
+    run_tests 'akka pekko'
+}
+
+job_slow_tools() {
+    build
+    run_tests tools "$SLOW_TESTS"
+}
+
+job_slow_akka() {
+    build
+    run_tests akka "$SLOW_TESTS"
+}
+
+job_pekko() {
+    build
+    run_tests pekko "$LONG_TESTS"
+}
+
+job_extensions() {
     build
     step "the native libraries for PostgreSQL"
     extensions/services/postgres/build-libraries "$work" "$(uname -m)"
-    # The profile "checks" selects the tags. The jobs saved-schedules and pekko run the rest of these two suites.
-    run_suites 'product pekko'
+    run_tests extensions "$LONG_TESTS"
 }
 
 job_conformance() {
     build
-    run_suites conformance "$ALL_TESTS"
+    run_tests conformance "$ALL_TESTS"
+}
+
+job_kafka() {
+    build
+    run_tests kafka "$LONG_TESTS"
+}
+
+job_examples() {
+    build
+    run_tests examples "$LONG_TESTS"
+}
+
+job_libraries() {
+    build
+    run_tests libraries "$ALL_TESTS"
 }
 
 job_end_to_end() {
@@ -88,8 +143,7 @@ job_end_to_end() {
     (cd / && "$OLDPWD/heddle" --version)
 
     step "the command line and the scripts"
-    in_parallel .ci/end-to-end 'checks/scoreboard/run quick' .ci/scripts .ci/benchmark-figures .ci/debugger-terminal \
-        .ci/first-start
+    in_parallel .ci/end-to-end .ci/scripts .ci/benchmark-figures .ci/debugger-terminal .ci/first-start
 }
 
 job_pages() {
@@ -100,17 +154,17 @@ job_pages() {
 }
 
 job_builds() {
-    # These modules are not part of the common build, so suite_of never sees their classes.
+    # These modules are not part of the common build, so area_of never sees their classes.
     if find tools/{gradle-plugin,sbt-plugin,scala}/src -path '*/src/test/*' -type f | grep .; then
         echo "no job runs these tests; run them in job_builds of .ci/jobs.sh" >&2
         return 1
     fi
     build
-    run_builds "${LANDING_BUILDS[@]}"
+    run_builds "${MAIN_BUILDS[@]}"
 }
 
 job_correct_clusters() {
-    search_correct_clusters landing
+    search_correct_clusters main
 }
 
 search_correct_clusters() { # a group of checks/correct-clusters/run
@@ -126,47 +180,20 @@ search_correct_clusters() { # a group of checks/correct-clusters/run
     in_parallel "${commands[@]}"
 }
 
-# ---- the other jobs ----
-
 job_more_clusters() {
-    search_correct_clusters nightly
+    search_correct_clusters more
 }
 
-job_mutants() {
+job_mutants_1() {
     build
     step "the searches"
-    # The rate is that of all rows, so the script itself runs two at a time.
-    checks/mutants/run --parallel 2
+    checks/mutants/run --parallel 2 '[A-G]*'
 }
 
-job_slow() {
+job_mutants_2() {
     build
-    run_suites slow "$LONG_TESTS"
-}
-
-job_saved_schedules() {
-    build
-    run_suites product '-Dtest.tier=long&nightly'
-}
-
-job_pekko() {
-    build
-    run_suites pekko "$LONG_TESTS"
-}
-
-job_kafka() {
-    build
-    run_suites kafka "$LONG_TESTS"
-}
-
-job_examples() {
-    build
-    run_suites examples "$LONG_TESTS"
-}
-
-job_libraries() {
-    build
-    run_suites libraries "$ALL_TESTS"
+    step "the searches"
+    checks/mutants/run --parallel 2 '[!A-G]*'
 }
 
 job_newest_releases() {
@@ -179,7 +206,7 @@ job_newest_releases() {
 
 job_reported_bugs() {
     build
-    run_suites reported-bugs "$ALL_TESTS"
+    run_tests reported-bugs "$ALL_TESTS"
 }
 
 job_known_bugs() {
@@ -191,7 +218,7 @@ job_known_bugs() {
 job_maven_plugin() {
     build
     step "the nested builds"
-    maven -Pchecks -pl tools/maven-plugin -am -Dmaven.main.skip -DskipTests -Dinvoker.skip=false verify
+    run_nested_builds
 }
 
 job_ways_in() {
@@ -199,7 +226,7 @@ job_ways_in() {
     build
     parts=$(checks/ways-in/run --list)
     for part in $parts; do
-        if [[ " ${LANDING_BUILDS[*]} " != *" $part "* ]]; then
+        if [[ " ${MAIN_BUILDS[*]} " != *" $part "* ]]; then
             remaining+=("$part")
         fi
     done

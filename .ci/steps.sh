@@ -77,17 +77,17 @@ test_classes() {
         '(' -name 'Test*.class' -o -name '*Test.class' -o -name '*Tests.class' -o -name '*TestCase.class' ')'
 }
 
-# Runs the test classes that suite_of assigns to some suites.
-run_suites() { # the suites, separated by spaces; options for Maven
+# Runs the tests of the modules that area_of assigns to some areas.
+run_tests() { # the areas, separated by spaces; options for Maven
     local class modules
     step "the tests of: $1"
     for class in $(test_classes); do
-        if [[ " $1 " == *" $(suite_of "$class") "* ]]; then
+        if [[ " $1 " == *" $(area_of "${class%%/target/*}") "* ]]; then
             echo "$class"
         fi
     done > "$work/classes"
     if [ ! -s "$work/classes" ]; then
-        echo "no test class belongs to '$1'; correct suite_of in .ci/jobs.sh" >&2
+        echo "no test class belongs to '$1'; correct area_of in .ci/jobs.sh" >&2
         return 1
     fi
     modules=$(sed 's|/target/test-classes/.*||' "$work/classes" | sort -u | paste -s -d ,)
@@ -96,6 +96,11 @@ run_suites() { # the suites, separated by spaces; options for Maven
     # do not keep the dependent modules from being tested.
     maven_tests -T 1.5C -Pchecks -pl "$modules" -am -Dmaven.main.skip -Dinvoker.skip -Dmaven.test.failure.ignore \
         -Dsurefire.includesFile="$work/includes" "${@:2}" verify
+}
+
+# Builds the projects in tools/maven-plugin/src/it.
+run_nested_builds() { # options for Maven
+    maven -q -Pchecks -pl tools/maven-plugin -am -Dmaven.main.skip -DskipTests -Dinvoker.skip=false "$@" verify
 }
 
 # Runs commands that use one core each, two at a time, and prints the output of each when it ends.

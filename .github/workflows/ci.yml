@@ -9,14 +9,15 @@ permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  # A push to main is never cancelled, because the next one does not run the jobs of its changes.
+  group: ci-${{ github.event.pull_request.number || github.sha }}
   cancel-in-progress: true
 
 jobs:
   landing:
     uses: ./.github/workflows/jobs.yml
     with:
-      group: landing
+      names: '["landing"]'
 
   # The scripts in .ci need Linux, so this job lists its own steps. "status" should need it once it has passed.
   macos:

@@ -1,11 +1,11 @@
-# Runs a group of the jobs of .ci/run as a matrix. .ci/jobs.sh lists them.
+# Runs .ci/run on one machine for each name. .ci/jobs.sh lists the jobs.
 name: Jobs
 
 on:
   workflow_call:
     inputs:
-      group:
-        description: landing or all
+      names:
+        description: a JSON list of jobs, or of "landing"
         type: string
         required: true
 
@@ -17,30 +17,18 @@ defaults:
     shell: bash
 
 jobs:
-  list:
-    runs-on: ubuntu-24.04
-    outputs:
-      names: ${{ steps.list.outputs.names }}
-    steps:
-      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262 # v4.4.0
-      - id: list
-        run: |
-          names=$(.ci/run --list "$GROUP" | jq --raw-input --null-input --compact-output '[inputs]')
-          echo "names=$names" >> "$GITHUB_OUTPUT"
-        env:
-          GROUP: ${{ inputs.group }}
-
   run:
     name: ${{ matrix.job }}
-    needs: list
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
-        job: ${{ fromJSON(needs.list.outputs.names) }}
+        job: ${{ fromJSON(inputs.names) }}
     steps:
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262 # v4.4.0
+        # The history decides the jobs of a landing.
+        with: { fetch-depth: 0 }
       - uses: actions/setup-java@cf277c60eb25467037889841efdb72551f06f6c3 # v4.9.1
         with:
           distribution: temurin
@@ -61,8 +49,9 @@ jobs:
       - run: OLDER_JDK=$JAVA_HOME_17_X64 .ci/run "$JOB"
         env:
           JOB: ${{ matrix.job }}
+          LANDING_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
       # For a tag, the release does this, against the version before its own.
-      - if: matrix.job == 'quick' && vars.RELEASE_REPOSITORY != '' && github.ref_type != 'tag'
+      - if: matrix.job == 'landing' && vars.RELEASE_REPOSITORY != ''
         run: tools/release/check-api "$REPOSITORY"
         env:
           REPOSITORY: ${{ vars.RELEASE_REPOSITORY }}

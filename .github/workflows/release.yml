@@ -15,10 +15,22 @@ defaults:
     shell: bash
 
 jobs:
+  list:
+    runs-on: ubuntu-24.04
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262 # v4.4.0
+      - id: list
+        run: |
+          names=$(.ci/run --list | jq --raw-input --null-input --compact-output '[inputs]')
+          echo "names=$names" >> "$GITHUB_OUTPUT"
+
   checks:
+    needs: list
     uses: ./.github/workflows/jobs.yml
     with:
-      group: all
+      names: ${{ needs.list.outputs.names }}
 
   # A job of its own, so that the site's packages never run beside the secrets.
   build-site:
