@@ -77,7 +77,8 @@ final class Atomicity extends SerialOrders {
                 && lastingError(references).isEmpty();
     }
 
-    private List<Reference> admissible(References references) {
+    @Override
+    public List<Reference> admissible(References references) {
         boolean mustBeDone = isAcknowledged(references);
         return references.all().stream().filter(serial -> !mustBeDone || !serial.slots().isEmpty()).toList();
     }

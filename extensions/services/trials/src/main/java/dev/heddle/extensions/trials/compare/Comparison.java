@@ -86,7 +86,11 @@ public final class Comparison {
     }
 
     private boolean isExplainedBy(References references) {
-        return expectation.isMetBy(references) && RepeatedStubCall.in(compared, references).isEmpty();
+        return expectation.isMetBy(references) && stubQuestion(references).isEmpty();
+    }
+
+    private Optional<Finding> stubQuestion(References references) {
+        return new StubCalls(compared, references.all(), expectation.admissible(references)).question();
     }
 
     private static Script repetitionOf(Script reference) {
@@ -317,7 +321,7 @@ public final class Comparison {
         }
         References known = references();
         if (expectation.isMetBy(known)) {
-            return RepeatedStubCall.in(compared, known).map(RepeatedStubCall::question).stream().toList();
+            return stubQuestion(known).stream().toList();
         }
         Map<Script, Transcript> followUps = new HashMap<>();
         completed(expectation.followUps()).forEach(followUp -> followUps.put(followUp.script(), followUp.run()));

@@ -43,6 +43,11 @@ interface Expectation {
     /** Returns the last outcome of a run, as far as this rule compares it. */
     Observation outcomeOf(Transcript run);
 
+    /** Returns the references so far that the replies of the trial do not rule out. */
+    default List<Reference> admissible(References references) {
+        return references.all();
+    }
+
     /** Returns true if the references so far explain the outcome. */
     boolean isMetBy(References references);
 

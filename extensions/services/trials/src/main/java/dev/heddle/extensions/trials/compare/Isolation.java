@@ -139,7 +139,8 @@ final class Isolation extends SerialOrders {
     }
 
     /** Returns the references in which each request that succeeded in the trial succeeds too. */
-    private List<Reference> admissible(References references) {
+    @Override
+    public List<Reference> admissible(References references) {
         return references.all().stream()
                 .filter(order -> slots.stream().allMatch(slot -> admits(order, slot, references))).toList();
     }

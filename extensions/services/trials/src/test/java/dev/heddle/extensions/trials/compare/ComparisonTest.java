@@ -115,8 +115,8 @@ class ComparisonTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 1, true", "2, 2, false", "2, 0, false", "1, 2, false"})
-    void aStubThatGetsMoreCallsThanInAnySerialRunIsAQuestion(int inOverlap, int inSerialRun, boolean asks) {
+    @CsvSource({"2, 1, is called again", "2, 2,", "2, 0,", "1, 2, is left out"})
+    void aStubThatGetsOtherCallsThanInAnySerialRunIsAQuestion(int inOverlap, int inSerialRun, String question) {
         Function<Integer, Transcript> charging = calls -> {
             Exchange.Work work = new Exchange.Work(List.of(), List.of(), false, Collections.nCopies(calls, "Bank.pay"));
             return run(sample(HEALING_SECONDS, Map.of()),
@@ -126,7 +126,25 @@ class ComparisonTest {
         List<Finding> findings =
                 compare(OVERLAP, charging.apply(inOverlap), serial -> charging.apply(inSerialRun)).findings();
 
-        assertEquals(asks ? List.of("QUESTION isolation Bank.pay is called again") : List.of(),
+        assertEquals(question == null ? List.of() : List.of("QUESTION isolation Bank.pay " + question),
+                findings.stream().map(finding -> finding.weight() + " " + finding.signature()).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 200, true", "false, 500, false", "true, 200, false"})
+    void aWriteThatSucceedsWithoutItsCallToAStubIsAQuestion(boolean isRead, int status, boolean asks) {
+        ListedSend send = isRead ? READ : WRITE;
+        Transcript.Sample nothing = sample(HEALING_SECONDS, Map.of());
+        Exchange paying =
+                exchange(send, 200, List.of(), new Exchange.Work(List.of(), List.of(), false, List.of("Bank.pay")));
+        FailedCall failed = new FailedCall(
+                send, CallFault.LOST_BEFORE, "fail-call", CallId.parse("n1 -> bank pay #1").orElseThrow());
+
+        List<Finding> findings = compare(script(failed), run(nothing, List.of(exchange(send, status, List.of()))),
+                serial -> run(nothing, serial.perturbation().sends().isEmpty() ? List.of() : List.of(paying)))
+                .findings();
+
+        assertEquals(asks ? List.of("QUESTION atomicity Bank.pay is left out") : List.of(),
                 findings.stream().map(finding -> finding.weight() + " " + finding.signature()).toList());
     }
 
