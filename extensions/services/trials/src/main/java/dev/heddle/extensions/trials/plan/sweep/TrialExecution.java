@@ -11,6 +11,7 @@ import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Strategy;
+import dev.heddle.harness.run.routine.Routine;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.search.ledger.Ledger;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *      ┌────── next trial ──────┐
  *      ▼                        │
- *   FAULTS ── settled ──▶ BRIEF_CHECK ── settled ──▶ CHECK ──▶ recovery phase ──▶ next trial
+ *   faults ── settled ──▶ brief check ── settled ──▶ check ──▶ recovery phase ──▶ next trial
  *      │                        │                      ▲
  *      └────────────────────────┴──▶ recovery phase ───┘
  * </pre>
@@ -102,22 +103,17 @@ final class TrialExecution implements Strategy {
         }
     }
 
-    private enum TrialStep {
-        NEW,
-        FAULTS,
-        BRIEF_CHECK,
-        SECOND_BRIEF_CHECK,
-        CHECK
-    }
-
     private final SweepContext context;
     private final Baseline baseline;
     private final Pace pace;
     private final TrialSource source;
     private final List<TrialRun> runs = new ArrayList<>();
+    private final Routine program = Routine.later(this::allRounds);
     private TrialRequests requests;
-    private TrialStep step = TrialStep.NEW;
+    /** The phase that was prepared last. */
     private TrialPhase phase;
+    /** True if the last trial has got all the requests that follow its faults. */
+    private boolean isChecked;
     /** The number of runs whose last recovery phase has passed. */
     private int judged;
     private int rounds;
@@ -203,116 +199,140 @@ final class TrialExecution implements Strategy {
 
     @Override
     public @Nullable Action choose(World world) {
-        if (step == TrialStep.NEW) {
-            prepareFaults(0);
-        }
-        if (world.phases().isBetweenRounds()) {
-            return nextRound(world.time());
-        }
-        if (!phase.hasBegun()) {
-            Optional<Node> unstarted = world.nodes().stream().filter(node -> node.incarnation() == 0).findFirst();
-            if (unstarted.isPresent()) {
-                return new Boot(unstarted.get().name());
-            }
+        return program.next();
+    }
+
+    private Routine allRounds() {
+        prepareFaults(0);
+        return Routine.of(round(), Routine.whileAny(this::nextRound));
+    }
+
+    /** Returns a round that begins with the prepared phase, unless the system fails to start. */
+    private Routine round() {
+        return Routine.of(this::nextStepOfStartup, Routine.later(() -> {
+            World world = context.world();
             if (!world.phases().isReady()) {
-                return Round.warmUp(world);
+                return Routine.NOTHING;
             }
             phase.begin(world.nowNanos(), context.partOfRound(context.allowsRounds() ? 1 : FAULT_SHARE));
-        }
-        Action action = phase.choose();
-        return action != null ? action : afterPhase(world);
+            return Routine.of(preparedPhase(), pace == Pace.QUICK ? shortcuts() : Routine.NOTHING,
+                    Routine.later(this::checkInOnlyRound), Routine.once(() -> recoveryPhase(world)));
+        }));
     }
 
-    /** Continues the round with another phase, or ends it. */
-    private @Nullable Action afterPhase(World world) {
-        TrialPhase over = phase;
-        if (step == TrialStep.FAULTS) {
-            last().status = over.status();
+    private @Nullable Action nextStepOfStartup() {
+        World world = context.world();
+        Optional<Node> unstarted = world.nodes().stream().filter(node -> node.incarnation() == 0).findFirst();
+        if (unstarted.isPresent()) {
+            return new Boot(unstarted.get().name());
         }
-        if (step == TrialStep.FAULTS && last().status == TrialStatus.PASSED) {
-            source.ran(last());
-        }
-        noteLateRetries(over);
-        if (pace == Pace.QUICK && prepareShortcut(world)) {
-            tookShortcut = true;
-            phase.follow(over);
-            return choose(world);
-        }
-        if (!context.allowsRounds() && needsCheck()) {
-            prepareCheck(0);
-            phase.begin(over.seen.endNanos, context.partOfRound(1));
-            return choose(world);
-        }
-        return recoveryPhase(world);
+        return world.phases().isReady() ? null : Round.warmUp(world);
     }
 
-    private void noteLateRetries(TrialPhase over) {
+    private Routine preparedPhase() {
+        return Routine.of(phase, Routine.run(this::noteResult));
+    }
+
+    private void noteResult() {
+        if (isAtFaults()) {
+            last().status = phase.status();
+            if (last().status == TrialStatus.PASSED) {
+                source.ran(last());
+            }
+        }
         for (TrialRun run : suspects()) {
-            run.retriedLate |= run.faults.filter(faults -> faults.isRetriedIn(over)).isPresent();
+            run.retriedLate |= run.faults.filter(faults -> faults.isRetriedIn(phase)).isPresent();
         }
     }
 
-    /** Prepares another phase in the same round. Returns false if the properties must be decided first. */
-    private boolean prepareShortcut(World world) {
-        if (step == TrialStep.FAULTS && phase.injected == 0 && phase.ended() != PhaseEnd.LIMIT) {
-            return prepareAfterMissedCall(world);
-        }
-        if (deservesSecondCheck()) {
-            prepareBriefCheck(TrialStep.SECOND_BRIEF_CHECK);
-            return true;
-        }
-        if (phase.ended() != PhaseEnd.SETTLED) {
-            return false;
-        }
-        if (step == TrialStep.FAULTS) {
-            prepareBriefCheck(TrialStep.BRIEF_CHECK);
-            return true;
-        }
-        // The brief check has sent the first request of the full one.
-        takeForSameRound(world).ifPresentOrElse(this::prepareTrial, () -> prepareCheck(1));
-        return true;
+    private boolean isAtFaults() {
+        return last().faults.equals(Optional.of(phase));
     }
 
-    private boolean prepareAfterMissedCall(World world) {
-        FaultTrial trial = last().trial;
-        if (trial.requests() > 0 && last().misses < MAX_MISSES && fits(trial)) {
-            // The call may need other values, or the effects of the requests before it in the survey.
-            last().misses++;
-            prepareFaults(0);
-            return true;
-        }
-        Optional<FaultTrial> next = takeForSameRound(world);
-        if (next.isPresent()) {
-            prepareTrial(next.get());
-            return true;
-        }
-        boolean earlierTrialsAwaitCheck = suspects().size() > 1;
-        if (earlierTrialsAwaitCheck) {
-            prepareCheck(0);
-        }
-        return earlierTrialsAwaitCheck;
+    private boolean hasMissedCall() {
+        return isAtFaults() && phase.injected == 0 && phase.ended() != PhaseEnd.LIMIT;
     }
 
-    private void prepareBriefCheck(TrialStep check) {
-        step = check;
-        phase = checkPhase(0, 1, PhaseEnd.SETTLED);
+    private boolean hasSettled() {
+        return phase.ended() == PhaseEnd.SETTLED && !hasMissedCall();
+    }
+
+    /** Returns the phases that follow the first one of a round, until the properties must be decided. */
+    private Routine shortcuts() {
+        return Routine.of(Routine.later(this::briefChecks),
+                Routine.whileAny(
+                        () -> nextFaults().map(faults -> Routine.of(faults, Routine.later(this::briefChecks)))),
+                Routine.later(this::sharedCheck));
+    }
+
+    /** Prepares a phase, which begins where the last one has ended. */
+    private Routine inSameRound(Runnable preparation) {
+        TrialPhase over = phase;
+        preparation.run();
+        tookShortcut = true;
+        phase.follow(over);
+        return preparedPhase();
+    }
+
+    private Routine briefChecks() {
+        if (!hasSettled()) {
+            return Routine.NOTHING;
+        }
+        return Routine.of(briefCheck(), Routine.later(() -> deservesSecondCheck() ? briefCheck() : Routine.NOTHING));
+    }
+
+    private Routine briefCheck() {
+        return inSameRound(() -> phase = checkPhase(0, 1, PhaseEnd.SETTLED));
     }
 
     /** Returns true if only the first request after a fault has failed, as it does on a pool's broken connection. */
     private boolean deservesSecondCheck() {
-        return step == TrialStep.BRIEF_CHECK && phase.ended() == PhaseEnd.QUIET && phase.seen.sawError
-                && requests.left() > 0 && context.coordinator().isSettled();
+        return phase.ended() == PhaseEnd.QUIET && phase.seen.sawError && requests.left() > 0
+                && context.coordinator().isSettled();
     }
 
-    private Optional<FaultTrial> takeForSameRound(World world) {
+    /** Returns the faults of the last trial once more, or those of another one, if the round can go on. */
+    private Optional<Routine> nextFaults() {
+        FaultTrial trial = last().trial;
+        if (hasMissedCall() && trial.requests() > 0 && last().misses < MAX_MISSES && fits(trial)) {
+            // The call may need other values, or the effects of the requests before it in the survey.
+            last().misses++;
+            return Optional.of(inSameRound(() -> prepareFaults(0)));
+        }
+        return hasMissedCall() || hasSettled()
+                ? takeForSameRound().map(next -> inSameRound(() -> prepareTrial(next))) : Optional.empty();
+    }
+
+    private Optional<FaultTrial> takeForSameRound() {
         // A fault that has not taken effect yet could hit the next trial. Only a recovery phase removes it.
         if (last().trial.disturbsNodes() || last().status == TrialStatus.NO_EFFECT) {
             return Optional.empty();
         }
-        if (world.deliveries() > context.partOfRound(SHARED_DELIVERIES).deliveries()) {
+        if (context.world().deliveries() > context.partOfRound(SHARED_DELIVERIES).deliveries()) {
             return Optional.empty();
         }
         return hasRoom() ? source.take(trial -> !trial.disturbsNodes() && fits(trial)) : Optional.empty();
+    }
+
+    /** Returns the one full check of the trials that have shared a round. */
+    private Routine sharedCheck() {
+        if (hasSettled()) {
+            // The brief check has sent the first request of the full one.
+            return inSameRound(() -> prepareCheck(1));
+        }
+        boolean earlierTrialsAwaitCheck = hasMissedCall() && suspects().size() > 1;
+        return earlierTrialsAwaitCheck ? inSameRound(() -> prepareCheck(0)) : Routine.NOTHING;
+    }
+
+    /** Returns the check of a scenario that allows no second round. */
+    private Routine checkInOnlyRound() {
+        if (context.allowsRounds() || !needsCheck()) {
+            return Routine.NOTHING;
+        }
+        long nanos = phase.seen.endNanos;
+        prepareCheck(0);
+        phase.begin(nanos, context.partOfRound(1));
+        return preparedPhase();
     }
 
     private boolean hasRoom() {
@@ -334,7 +354,7 @@ final class TrialExecution implements Strategy {
     @Initializer
     private void prepareFaults(int skipped) {
         FaultTrial trial = last().trial;
-        step = TrialStep.FAULTS;
+        isChecked = false;
         phase = new TrialPhase(context, baseline, new Script(trial.withRequests(trial.requests() - skipped),
                 number -> requestOf(trial, skipped + number), earliestEndOf(trial)));
         last().faults = Optional.of(phase);
@@ -361,12 +381,12 @@ final class TrialExecution implements Strategy {
 
     private boolean needsCheck() {
         boolean hadFaults = !last().trial.faults().isEmpty() && last().status != TrialStatus.NOT_REACHED;
-        return step != TrialStep.CHECK && hadFaults && requests.left() > 0;
+        return !isChecked && hadFaults && requests.left() > 0;
     }
 
     /** Prepares the requests that follow a fault, of which the given number have been sent. */
     private void prepareCheck(int sent) {
-        step = TrialStep.CHECK;
+        isChecked = true;
         phase = checkPhase(sent, Math.max(0, context.checkRequests() - sent), PhaseEnd.QUIET);
     }
 
@@ -414,27 +434,33 @@ final class TrialExecution implements Strategy {
         return phase.ended() == PhaseEnd.LIMIT || last().status == TrialStatus.UNDECIDED;
     }
 
-    /** Returns the start of the next round, a step that is due before it, or null to end the execution. */
-    private @Nullable Action nextRound(SimulatedTime time) {
+    /** Returns the next round or a step that is due before it, or empty to end the execution. */
+    private Optional<Routine> nextRound() {
+        if (!context.world().phases().isBetweenRounds()) {
+            return Optional.empty();
+        }
+        SimulatedTime time = context.world().time();
         long nowNanos = time.nowNanos();
         long latestNanos = Math.min(time.nextNanos(), nowNanos + SimulatedTime.STALL_NANOS);
         Action begin = time.between(nowNanos, latestNanos, new NextRound());
         if (begin == null) {
-            return time.next();
+            return Optional.ofNullable(time.next()).map(step -> Routine.once(() -> step));
         }
+        return prepareRound() ? Optional.of(Routine.of(Routine.once(() -> begin), round())) : Optional.empty();
+    }
+
+    /** Prepares the last trial's check, or else the next trial. Returns false if there is neither. */
+    private boolean prepareRound() {
         if (needsCheck()) {
             prepareCheck(0);
-            return begin;
+            return true;
         }
         if (!context.coordinator().undecided().isEmpty() || wasCutShort()) {
-            return null;
+            return false;
         }
         judged = runs.size();
         Optional<FaultTrial> next = hasRoom() ? source.take(this::fits) : Optional.empty();
-        if (next.isEmpty()) {
-            return null;
-        }
-        prepareTrial(next.get());
-        return begin;
+        next.ifPresent(this::prepareTrial);
+        return next.isPresent();
     }
 }

@@ -4,6 +4,7 @@ import dev.heddle.extensions.trials.fault.SlowPeerStages;
 import dev.heddle.extensions.trials.plan.sweep.SweepContext.Deadline;
 import dev.heddle.extensions.trials.plan.sweep.SweepContext.Span;
 import dev.heddle.harness.inject.fault.CallFault;
+import dev.heddle.harness.run.routine.Routine;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.schedule.event.Intervention;
@@ -19,10 +20,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The strategy that sends a trial's requests, injects its faults, and waits until the system is quiet again. After a
+ * The routine that sends a trial's requests, injects its faults, and waits until the system is quiet again. After a
  * fresh start, it repeats the survey exactly until the first fault, so that fault is certain to find its call.
  */
-final class TrialPhase {
+final class TrialPhase implements Routine {
     /** The ways in which a phase ends. Each phase is given one, and may also end in those that follow it. */
     enum PhaseEnd {
         /** There have been no new calls for a while. This needs no survey. */
@@ -89,7 +90,7 @@ final class TrialPhase {
     /** Sets the time span of this phase. The system must be ready. */
     @Initializer
     void begin(long nanos, Deadline latestEnd) {
-        assert !hasBegun() : "a phase begins twice";
+        assert !hasBegun : "a phase begins twice";
         hasBegun = true;
         if (fresh || !faults.isEmpty()) {
             end = latestEnd;
@@ -114,13 +115,9 @@ final class TrialPhase {
         awaitsRetries = earlier.awaitsRetries;
     }
 
-    boolean hasBegun() {
-        return hasBegun;
-    }
-
     /** Returns the next action, or null if the phase is over at {@link Observations#endNanos}. */
-    @Nullable
-    Action choose() {
+    @Override
+    public @Nullable Action next() {
         seen.update(world);
         faults.forEach(pending -> pending.stages().ifPresent(SlowPeerStages::update));
         steps++;
