@@ -364,7 +364,7 @@ public final class OpenApiRequests {
         /** Returns a variable for an id that the client chooses, as for the carts of an event-sourced service. */
         private String chosen(String name, UrlPath parent, DataTree parameter) {
             String variable = name.matches("id|name|key") ? Nouns.variable(parent.noun().orElse("item"), name)
-                    : CaptureScript.variableName(name);
+                    : ScriptCaptures.variableName(name);
             String value = plain(new BodySample(document, (member, isTopLevel) -> Optional.empty(), 0)
                     .value(name, parameter.get("schema"), parameter.get("example"), List.of()));
             variables.putIfAbsent(variable, value.replace(' ', '-'));

@@ -69,7 +69,7 @@ public final class PostmanCollection {
         List<String> headers = headers(request);
         authorization(auth).ifPresent(header -> addIfAbsent(headers, header));
         contentType(body, content).ifPresent(type -> addIfAbsent(headers, "Content-Type: " + type));
-        CaptureScript script = CaptureScript.of(testScript(item));
+        ScriptCaptures script = ScriptCaptures.ofPostman(testScript(item));
         DraftRequest result = DraftRequest.of(item.get("name").text(),
                 new DraftMessage(method, PostmanVariables.translate(url(request.get("url").or(request))),
                         headers.stream().map(PostmanVariables::translate).toList(),

@@ -21,7 +21,7 @@ final class PostmanVariables {
         for (DataTree variable : list.items()) {
             String value = variable.get("value").text().replaceAll("\\s*\\R\\s*", " ").strip();
             if (isEnabled(variable) && !value.isEmpty() && !variable.get("type").text().equals("secret")) {
-                values.put(CaptureScript.variableName(variable.get("key").or(variable.get("id")).text()),
+                values.put(ScriptCaptures.variableName(variable.get("key").or(variable.get("id")).text()),
                         translate(value));
             }
         }
@@ -38,7 +38,7 @@ final class PostmanVariables {
 
     private static String variable(String name) {
         if (!name.startsWith("$")) {
-            return Placeholders.of(CaptureScript.variableName(name));
+            return Placeholders.of(ScriptCaptures.variableName(name));
         }
         if (DYNAMIC.containsKey(name)) {
             return DYNAMIC.get(name);

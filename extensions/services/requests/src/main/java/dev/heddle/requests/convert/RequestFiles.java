@@ -77,7 +77,7 @@ public final class RequestFiles {
             } else if (comment.matches()) {
                 comments.add(comment.group(1));
             } else if (!lines.get(i).isBlank()) {
-                CaptureScript script = CaptureScript.of(handlers.toString());
+                ScriptCaptures script = ScriptCaptures.of(handlers.toString());
                 script.untranslated()
                         .forEach(name -> comments.add("In " + file.name + ", a script sets " + name + "."));
                 requests.add(new DraftRequest(comments,

@@ -79,8 +79,12 @@ public record ReplyCapture(String variable, String expression, Optional<Guess> g
     }
 
     static String ofMember(List<String> path) {
-        return path.stream().map(key -> key.matches("[a-zA-Z_]\\w*") ? "." + key : "[\"" + key + "\"]")
-                .collect(Collectors.joining("", BODY, ""));
+        return path.stream().map(ReplyCapture::accessTo).collect(Collectors.joining("", BODY, ""));
+    }
+
+    /** Returns the end of an expression that reads a member with a {@link #PLAIN_KEY}. */
+    public static String accessTo(String key) {
+        return key.matches("[a-zA-Z_]\\w*") ? "." + key : "[\"" + key + "\"]";
     }
 
     /** Returns this capture as a real reply suggests it, or nothing if the reply lacks the value. */

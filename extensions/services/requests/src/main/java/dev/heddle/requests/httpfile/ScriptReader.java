@@ -39,28 +39,41 @@ final class ScriptReader {
     private final ScriptTokens tokens;
     private final int request;
     private final AssignmentKind globalKind;
+    private final boolean isLenient;
     private final Map<String, List<Term>> locals = new TreeMap<>();
     private final Deque<Bracket> open = new ArrayDeque<>();
     private final List<Assignment> assignments = new ArrayList<>();
     private String ownerOfLastClosed = "";
 
-    private ScriptReader(List<FileLine> lines, int request, AssignmentKind globalKind) {
+    private ScriptReader(List<FileLine> lines, int request, AssignmentKind globalKind, boolean isLenient) {
         this.tokens = new ScriptTokens(lines);
         this.request = request;
         this.globalKind = globalKind;
+        this.isLenient = isLenient;
     }
 
     /** Returns the assignments of a script in order. Those to global variables get the given kind. */
     static List<Assignment> read(List<FileLine> lines, int request, AssignmentKind globalKind) {
-        ScriptReader reader = new ScriptReader(lines, request, globalKind);
-        while (reader.tokens.hasNext()) {
-            int start = reader.tokens.position();
-            reader.readStatement();
-            reader.tokens.moveTo(start);
-            reader.trackBrackets();
-            reader.tokens.skip(1);
+        return new ScriptReader(lines, request, globalKind, false).readAll();
+    }
+
+    /**
+     * Returns the assignments of a script that follows a reply, for a draft that its first run checks. Each statement
+     * is taken to run once, and an unsupported one is skipped.
+     */
+    static List<Assignment> readLeniently(String script) {
+        return new ScriptReader(FileLine.split("", script), 0, AssignmentKind.GLOBAL_AFTER_REPLY, true).readAll();
+    }
+
+    private List<Assignment> readAll() {
+        while (tokens.hasNext()) {
+            int start = tokens.position();
+            readStatement();
+            tokens.moveTo(start);
+            trackBrackets();
+            tokens.skip(1);
         }
-        return reader.assignments;
+        return assignments;
     }
 
     /** Records the statement that starts at the next token, if it has an effect. */
@@ -68,7 +81,7 @@ final class ScriptReader {
         if (tokens.peek(-1).equals(".")) {
             return;
         }
-        if (tokens.isAt("client . global . headers . set")) {
+        if (tokens.isAt("client . global . headers . set") && !isLenient) {
             throw tokens.line().error("global headers are unsupported", "add the header to each request");
         }
         if (GLOBAL_SETTERS.stream().anyMatch(tokens::isAt)) {
@@ -77,6 +90,8 @@ final class ScriptReader {
             readSet(AssignmentKind.REQUEST);
         } else if (ScriptTokens.isName(tokens.peek(0)) && UPDATES.contains(tokens.peek(1))) {
             readLocal();
+        } else if (isLenient && tokens.isAt("{") && DECLARATIONS.contains(tokens.peek(-1))) {
+            readMembers();
         }
     }
 
@@ -87,6 +102,9 @@ final class ScriptReader {
             tokens.skip(1);
         }
         if (!ScriptTokens.isFixedString(tokens.peek(0)) || !tokens.peek(1).equals(",")) {
+            if (isLenient) {
+                return;
+            }
             throw line.error("the name of the variable is computed in " + line.quoted(),
                     "write it as a string, because scripts are not run");
         }
@@ -110,12 +128,30 @@ final class ScriptReader {
         boolean isDeclaration = DECLARATIONS.contains(tokens.peek(-1));
         boolean runsOnce = certainty() != Certainty.UNKNOWN;
         String name = tokens.next();
-        boolean isFirstValue = tokens.isAt("=") && (isDeclaration || !locals.containsKey(name));
+        boolean isFirstValue = tokens.isAt("=") && (isDeclaration || isLenient || !locals.containsKey(name));
         tokens.skip(1);
         List<Term> value = new ScriptValues(tokens, locals, request).expression();
         boolean nextLineStartsStatement = ScriptTokens.isName(tokens.peek(0)) && tokens.line().number() > line.number();
         boolean isComplete = STATEMENT_ENDS.contains(tokens.peek(0)) || nextLineStartsStatement;
         locals.put(name, runsOnce && isFirstValue && isComplete ? value : List.of(new Computed(line)));
+    }
+
+    /** Reads a declaration such as <code>const {id, user: owner} = response.body</code>. */
+    private void readMembers() {
+        Map<String, String> members = new TreeMap<>();
+        do {
+            tokens.skip(1);
+            String member = tokens.next();
+            boolean isRenamed = tokens.isAt(":");
+            members.put(isRenamed ? tokens.peek(1) : member, member);
+            tokens.skip(isRenamed ? 2 : 0);
+        } while (tokens.isAt(","));
+        if (tokens.isAt("} =")) {
+            tokens.skip(2);
+            ScriptValues values = new ScriptValues(tokens, locals, request);
+            List<Term> object = values.expression();
+            members.forEach((local, member) -> locals.put(local, values.memberOf(object, member)));
+        }
     }
 
     private void trackBrackets() {
@@ -135,7 +171,8 @@ final class ScriptReader {
     private Certainty certainty() {
         Certainty outer = open.isEmpty() ? Certainty.ONCE : open.peek().certainty();
         Certainty own = ownCertainty();
-        return own.compareTo(outer) > 0 ? own : outer;
+        Certainty lowest = own.compareTo(outer) > 0 ? own : outer;
+        return isLenient && lowest == Certainty.UNKNOWN ? Certainty.ONCE : lowest;
     }
 
     private Certainty ownCertainty() {

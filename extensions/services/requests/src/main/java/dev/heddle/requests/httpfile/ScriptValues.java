@@ -46,8 +46,12 @@ final class ScriptValues {
         List<List<Term>> alternatives = new ArrayList<>(List.of(concatenation()));
         while (tokens.isAt("||") || tokens.isAt("??")) {
             tokens.skip(1);
-            List<Term> fallback = concatenation();
             // An empty default would hide that the value is missing.
+            if (tokens.isAt("{ }") || tokens.isAt("[ ]")) {
+                tokens.skip(2);
+                continue;
+            }
+            List<Term> fallback = concatenation();
             if (!fallback.equals(EMPTY_STRING)) {
                 alternatives.add(fallback);
             }
@@ -125,6 +129,12 @@ final class ScriptValues {
             return closedBy("]", inBody(parent.then(ScriptTokens.unquote(key))));
         }
         return key.matches("\\d+") ? closedBy("]", inBody(parent.then(key))) : computed();
+    }
+
+    /** Returns a member of a value, which must be a part of the reply's body. */
+    List<Term> memberOf(List<Term> object, String name) {
+        return object.size() == 1 && object.getFirst() instanceof CapturedValue(_, InBody body)
+                ? inBody(body.path().then(name)) : computed();
     }
 
     private List<Term> primary() {
