@@ -32,7 +32,7 @@ jobs:
       - uses: actions/setup-java@cf277c60eb25467037889841efdb72551f06f6c3 # v4.9.1
         with:
           distribution: temurin
-          # The last one is the default. .ci/first-start checks that Heddle refuses the other.
+          # The last one is the default. Some jobs check that Heddle refuses the other.
           java-version: |
             17
             25

@@ -34,6 +34,10 @@ check_sbt_logging() {
     tail -n 1 "$log" > with
     expect_same_libraries
     expect 0 "sbt 'heddleTest -- -Dheddle.executions=5'" '1 test, 5 schedules each: 1 passed'
+    local task
+    for task in heddleTest heddleFuzz; do
+        expect 1 "sbt -java-home '$("$root/.ci/older-jdk")' $task" 'is Java .*; run sbt with JDK 25'
+    done
 }
 
 expect_same_libraries() {
@@ -94,6 +98,7 @@ check_gradle_guide() {
     expect 1 'gradle :vintage:heddleTest -Dheddle.executons=1' 'did you mean -Dheddle.executions'
     expect 1 'gradle :vintage:heddleTest --tests VisitsTest.unknown' 'no test was checked'
     expect 0 "gradle :jupiter:test --tests '*.hasTheSettings'"
+    expect 1 "JAVA_HOME='$("$root/.ci/older-jdk")' gradle --no-daemon help" 'is Java .*; run Gradle with JDK 25'
 
     mkdir -p vintage/src/main/java
     echo 'class App { public static void main(String[] a) throws Exception { Thread.sleep(9_000_000); } }' \

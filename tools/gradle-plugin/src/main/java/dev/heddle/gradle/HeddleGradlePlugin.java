@@ -24,9 +24,9 @@ import org.gradle.testing.jacoco.plugins.JacocoTaskExtension;
 /** The {@code dev.heddle} plugin. Its {@code heddleTest} task runs the {@code test} task's tests under Heddle. */
 public final class HeddleGradlePlugin implements Plugin<Project> {
     static final String TASK = "heddleTest";
+    static final int OLDEST_JAVA = 25;
 
     private static final ResourceBundle VERSIONS = ResourceBundle.getBundle("dev.heddle.gradle.versions");
-    private static final int OLDEST_JAVA = 25;
 
     /** Called by Gradle. */
     public HeddleGradlePlugin() {}

@@ -5,6 +5,7 @@ import lmcoursier.{CoursierConfiguration, CoursierDependencyResolution}
 import sbt.Keys._
 import sbt._
 import sbt.complete.DefaultParsers.spaceDelimited
+import scala.util.Properties
 
 /** The tasks that run Heddle on a project and on those that it aggregates. Other tasks are unchanged. */
 object HeddlePlugin extends AutoPlugin {
@@ -26,6 +27,7 @@ object HeddlePlugin extends AutoPlugin {
   private val heddleScenarios = taskKey[ScenarioModule]("The project's compiled scenarios.")
   private val heddleTests = taskKey[Seq[TestModule]]("The project's compiled tests, and its multi-JVM specs.")
 
+  private val OldestJava = "25"
   private val projects = ScopeFilter(inAggregates(ThisProject))
   private val arguments = spaceDelimited("<argument>")
 
@@ -35,6 +37,7 @@ object HeddlePlugin extends AutoPlugin {
 
   override def projectSettings: Seq[Setting[_]] = scenarioSources ++ modules ++ Seq(
     heddleTest := Def.inputTaskDyn {
+      requireJava()
       val selection = TestArguments(arguments.parsed)
       // If the compilation fails, an earlier summary must not stand for this run.
       if (!selection.replays) baseDirectory.all(projects).value.foreach(TestModule.deleteSummary)
@@ -50,6 +53,12 @@ object HeddlePlugin extends AutoPlugin {
       Def.task(service.runScenario((project / heddleScenarios).value.classpath))
     }.evaluated
   ) ++ Seq(heddleTest, heddleInit, heddleFuzz, heddleReplay, heddle).map(_ / aggregate := false)
+
+  /** Stops a task before it loads a class of Heddle that sbt's JDK cannot read. */
+  private def requireJava(): Unit = if (!Properties.isJavaAtLeast(OldestJava)) {
+    throw new MessageOnlyException(
+      s"heddle: ${Properties.javaHome} is Java ${Properties.javaVersion}; run sbt with JDK $OldestJava")
+  }
 
   private def scenarioSources: Seq[Setting[_]] = inConfig(Heddle)(Defaults.configSettings ++ Seq(
     unmanagedSourceDirectories := Seq(baseDirectory.value / "src" / "heddle"),
@@ -102,6 +111,7 @@ object HeddlePlugin extends AutoPlugin {
 
   /** Resolves Heddle separately from the project's libraries. It may be in the repository of this plugin. */
   private def resolveHeddle = Def.task {
+    requireJava()
     val own = csrConfiguration.value
     val ofPlugins = loadedBuild.value.units(thisProjectRef.value.build).unit.plugins.pluginData.resolvers
     val resolution = CoursierDependencyResolution(CoursierConfiguration()
