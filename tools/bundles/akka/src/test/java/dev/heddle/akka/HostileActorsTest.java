@@ -30,14 +30,14 @@ class HostileActorsTest {
             takes away the class loader                   0
             opens a UDP socket                            0
             starts threads without end                    0
-            enters a monitor that a thread holds          10  a handler or shutdown hook of n is blocked indefinitely at
+            enters a monitor that a thread holds          14  a handler or shutdown hook of n is blocked indefinitely at
             sleeps for ever                               0
             sleeps for no time                            0
             sleeps for a negative time                    10  n threw IllegalArgumentException: timeout value is negativ
             sleeps in a monitor                           0
             notifies without a monitor                    10  n threw IllegalMonitorStateException: current thread is no
             loads a class whose initializer fails         10  n threw ExceptionInInitializerError, caused by NumberForma
-            loads a class whose initializer waits         10  a handler or shutdown hook of n is blocked indefinitely at
+            loads a class whose initializer waits         14  a handler or shutdown hook of n is blocked indefinitely at
             loads a class whose initializer exits         13  n tried to exit the JVM (at HostileActors$Exiting.<clinit>
             sends null                                    10  n threw akka.actor.InvalidMessageException: Message sent f
             sends a list that contains itself             0
@@ -74,7 +74,8 @@ class HostileActorsTest {
             asserts                                       10  n threw AssertionError: impossible in HostileActors.except
             uses its context in a future                  0
             pipes a future that never completes           0
-            creates children without end                  13  a handler has been running for 4 s
+            creates children without end                  0
+            nests a thousand children                     0
             restarts a child without end                  10  n/$a threw IllegalStateException: again in HostileActors$R
             creates an actor with new                     10  n threw akka.actor.ActorInitializationException: You canno
             creates two children of one name              10  n threw akka.actor.InvalidActorNameException: actor name [

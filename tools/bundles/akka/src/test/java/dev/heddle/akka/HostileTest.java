@@ -27,30 +27,30 @@ class HostileTest {
 
     /**
      * Expected exit codes by location (row) and misbehavior (column); "-" marks an untested combination. Akka only logs
-     * exceptions from {@code preRestart}, {@code postStop} and adapters. An actor may wait for ever.
+     * exceptions from {@code preRestart}, {@code postStop} and adapters. An actor that waits for ever is a question.
      */
     private static final String EXPECTED = """
             place                 throw overflow memory linkage death exit halt security interrupt loop wait null huge
             nowhere               0     -        -      -       -     -    -    -        -         -    -    -    -
-            constructor           10    -        -      -       -     13   -    -        -         -    0    -    -
-            preStart              10    -        -      -       -     13   -    -        -         -    0    -    -
-            createReceive         10    -        -      -       -     13   -    -        -         -    0    -    -
-            aroundReceive         10    -        -      -       -     13   -    -        -         -    0    -    -
-            receive               10    10       13     10      10    13   13   13       0         13   0    -    -
-            unhandled             10    -        -      -       -     13   -    -        -         -    0    -    -
-            decider               10    -        -      -       -     13   -    -        -         -    0    -    -
-            preRestart            0     -        -      -       -     13   -    -        -         -    0    -    -
-            postRestart           10    -        -      -       -     13   -    -        -         -    0    -    -
-            postStop              0     -        -      -       -     13   -    -        -         13   0    -    -
-            task                  10    -        -      -       -     13   -    -        -         -    0    -    -
-            timer                 10    -        -      -       -     13   -    -        -         -    0    -    -
-            typed setup           10    -        -      -       -     13   -    -        -         -    0    -    -
-            typed message         10    10       13     10      10    13   13   13       0         13   0    -    -
-            typed adapter         0     -        -      -       -     13   -    -        -         -    0    -    -
-            typed timer           10    -        -      -       -     13   -    -        -         -    0    -    -
-            typed restart         10    -        -      -       -     13   -    -        -         -    0    -    -
-            typed stop            10    -        -      -       -     13   -    -        -         -    0    -    -
-            typed stopped         0     -        -      -       -     13   -    -        -         -    0    -    -
+            constructor           10    -        -      -       -     13   -    -        -         -    14   -    -
+            preStart              10    -        -      -       -     13   -    -        -         -    14   -    -
+            createReceive         10    -        -      -       -     13   -    -        -         -    14   -    -
+            aroundReceive         10    -        -      -       -     13   -    -        -         -    14   -    -
+            receive               10    10       13     10      10    13   13   13       0         13   14   -    -
+            unhandled             10    -        -      -       -     13   -    -        -         -    14   -    -
+            decider               10    -        -      -       -     13   -    -        -         -    14   -    -
+            preRestart            0     -        -      -       -     13   -    -        -         -    14   -    -
+            postRestart           10    -        -      -       -     13   -    -        -         -    14   -    -
+            postStop              0     -        -      -       -     13   -    -        -         13   14   -    -
+            task                  10    -        -      -       -     13   -    -        -         -    14   -    -
+            timer                 10    -        -      -       -     13   -    -        -         -    14   -    -
+            typed setup           10    -        -      -       -     13   -    -        -         -    14   -    -
+            typed message         10    10       13     10      10    13   13   13       0         13   14   -    -
+            typed adapter         0     -        -      -       -     13   -    -        -         -    14   -    -
+            typed timer           10    -        -      -       -     13   -    -        -         -    14   -    -
+            typed restart         10    -        -      -       -     13   -    -        -         -    14   -    -
+            typed stop            10    -        -      -       -     13   -    -        -         -    14   -    -
+            typed stopped         0     -        -      -       -     13   -    -        -         -    14   -    -
             define                2     -        -      -       -     2    -    -        -         -    13   -    -
             props                 2     -        -      -       -     13   -    -        -         -    0    -    -
             view                  2     -        -      -       -     2    -    -        -         -    13   -    -
@@ -70,10 +70,10 @@ class HostileTest {
             value hashCode        10    -        -      -       -     -    -    -        -         -    -    -    -
             value equals          10    -        -      -       -     -    -    -        -         -    -    -    -
             value compareTo       10    -        -      -       -     -    -    -        -         -    -    -    -
-            thrown toString       10    -        -      -       -     13   -    -        -         -    0    10   -
-            thrown getMessage     10    10       10     10      10    13   13   13       10        13   0    10   10
-            thrown getStackTrace  10    -        -      -       -     13   -    -        -         -    0    10   -
-            thrown getCause       10    -        -      -       -     13   -    -        -         -    0    10   -
+            thrown toString       10    -        -      -       -     13   -    -        -         -    14   10   -
+            thrown getMessage     10    10       10     10      10    13   13   13       10        13   14   10   10
+            thrown getStackTrace  10    -        -      -       -     13   -    -        -         -    14   10   -
+            thrown getCause       10    -        -      -       -     13   -    -        -         -    14   10   -
             """;
 
     @Test

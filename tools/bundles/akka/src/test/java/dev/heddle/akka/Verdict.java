@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  * The result of a short search on a scenario, as {@code heddle fuzz} reports it.
  *
  * @param exitCode 10 for a violation that replays, 11 for one that does not, 2 for an error in the scenario, 13 for
- *     uncontrolled behavior, 0 if nothing was found, and 1 for a bug in Heddle
+ *     uncontrolled behavior, 14 for a question, 0 if nothing was found, and 1 for a bug in Heddle
  * @param report a description of the problem; empty if nothing was found
  */
 record Verdict(int exitCode, String report) {
@@ -92,7 +92,9 @@ record Verdict(int exitCode, String report) {
         Schedule schedule = ScheduleFormat.parse(ScheduleFormat.write(failing.schedule()), "found", Faults.VOCABULARY);
         try (Replayer replayer = new Replayer(target, target.invariants(), run(target))) {
             boolean replays = replayer.strict(schedule, StepListener.NONE).outcome().sameAs(failing.outcome());
-            return new Verdict(replays ? 10 : 11, ((Outcome.Violated) failing.outcome()).violation().detail());
+            int exitCode = failing.standing() == FailingExecution.Standing.WARNING ? 14 : 10;
+            return new Verdict(replays ? exitCode : 11,
+                    ((Outcome.Violated) failing.outcome()).violation().detail());
         }
     }
 

@@ -321,10 +321,11 @@ public final class HostileActors {
         actors.put("pipes a future that never completes", me -> Patterns.pipe(
                 new CompletableFuture<String>(), me.getContext().getDispatcher()).to(me.getSelf()));
         actors.put("creates children without end",
-                me -> me.getContext().actorOf(Props.create(Nested.class, Nested::new)));
+                me -> me.getContext().actorOf(Props.create(Spreading.class, Spreading::new)));
+        actors.put("nests a thousand children", me -> me.getContext().actorOf(Nested.props(1000)));
         actors.put("restarts a child without end",
                 me -> me.getContext().actorOf(Props.create(Restless.class, Restless::new)));
-        actors.put("creates an actor with new", me -> new Nested());
+        actors.put("creates an actor with new", me -> new Nested(0));
         actors.put("creates two children of one name", me -> {
             me.getContext().actorOf(Props.empty(), "child");
             me.getContext().actorOf(Props.empty(), "child");
@@ -354,14 +355,26 @@ public final class HostileActors {
     }
 
     private static final class Nested extends AbstractActor {
-        private static volatile boolean released;
-
-        Nested() {
-            if (!released) {
-                getContext().actorOf(Props.create(Nested.class, Nested::new));
-                // Only the handler that is running sees the interrupt with which the test ends.
-                released = Thread.currentThread().isInterrupted();
+        Nested(int descendants) {
+            if (descendants > 0) {
+                getContext().actorOf(props(descendants - 1));
             }
+        }
+
+        static Props props(int descendants) {
+            return Props.create(Nested.class, () -> new Nested(descendants));
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder().build();
+        }
+    }
+
+    /** Its successors are not nested, because the cost of a deep path would let the machine's speed decide. */
+    private static final class Spreading extends AbstractActor {
+        Spreading() {
+            getContext().getSystem().actorOf(Props.create(Spreading.class, Spreading::new));
         }
 
         @Override
