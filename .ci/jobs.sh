@@ -25,7 +25,8 @@ slow-tools       20  minimizer|pipeline|tools/(cli|common|join)|checks/explanati
 slow-akka        20  aspects|tools/bundles/akka
 pekko            20  aspects|tools/bundles
 kafka            12  extensions/services/kafka|examples/order-service
-postgres         20  extensions/services/(postgres|jdbc)
+postgres         13  extensions/services/(postgres|jdbc)
+postgres-repeats 16  extensions/services/postgres
 libraries         7  aspects/libraries|extensions/services|checks/(consensus|databases|embedded-servers|libraries|network)
 more-clusters    20  aspects|checks/correct-clusters
 reported-bugs    20  checks/(known-bugs|explanations|opendaylight.*)
@@ -235,8 +236,14 @@ job_ways_in() {
 
 job_postgres() {
     build
-    step "searches, repeatability and kills"
-    extensions/services/postgres/check
+    step "searches and kills"
+    extensions/services/postgres/check mistakes kills
+}
+
+job_postgres_repeats() {
+    build
+    step "the same replies in four JVMs"
+    extensions/services/postgres/check repeats
 }
 
 # The other jobs use the PostgreSQL of the distribution.
