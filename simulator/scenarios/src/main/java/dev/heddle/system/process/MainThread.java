@@ -109,11 +109,7 @@ final class MainThread {
         } catch (Throwable thrown) {
             Excuse excuse = excuseFor(thrown);
             if (excuse != Excuse.NONE) {
-                if (!isExpectedEnd(thrown, excuse)) {
-                    boolean exits = host.endsWithMain();
-                    port.question(node, thrown, readable -> FailureQuestions.ofFailedMain(node, readable, exits));
-                }
-                host.mainFailed();
+                failByFault(thrown, excuse);
                 return;
             }
             String failure = "threw " + StableText.of((Object) thrown);
@@ -145,17 +141,18 @@ final class MainThread {
     }
 
     /**
-     * Returns true if a fault's exception from main needs no question: the process was on its way out anyway, or it is
+     * Handles a fault's exception from main. It needs no question if the process was on its way out anyway, or if it is
      * restarted after an injected exception, or after a start during a fault.
      */
-    private boolean isExpectedEnd(Throwable thrown, Excuse excuse) {
-        if (host.isEnding() || stage() == Excuses.ProcessStage.LEAVING) {
-            return true;
-        }
-        if (excuse != Excuse.VALID || !host.endsWithMain()) {
-            return false;
-        }
-        return InjectedException.causes(thrown) || node.isServer() || isComingUp();
+    private void failByFault(Throwable thrown, Excuse excuse) {
+        boolean wasLeaving = host.isEnding() || stage() == Excuses.ProcessStage.LEAVING;
+        boolean mayRestart =
+                excuse == Excuse.VALID && (InjectedException.causes(thrown) || node.isServer() || isComingUp());
+        host.mainFailed(exits -> {
+            if (!wasLeaving && !(exits && mayRestart)) {
+                port.question(node, thrown, readable -> FailureQuestions.ofFailedMain(node, readable, exits));
+            }
+        });
     }
 
     /** Returns true if the process has yet to accept clients, or has hardly run. */

@@ -18,10 +18,12 @@ import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.system.cluster.ClusterEnvironment;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** One process of a node, with its life cycle. The node restarts when the process exits, as a pod does. */
 public final class ProcessHost implements NodeProcess {
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LAST_THREADS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     final ProcessPlugin plugin;
     final ProcessHealth health;
@@ -40,6 +42,8 @@ public final class ProcessHost implements NodeProcess {
 
     /** True once nothing but its shutdown hooks keeps the process from exiting. */
     private boolean ending;
+
+    private Consumer<Boolean> outcomeOfFailedMain = exits -> {};
 
     private HookState hooks = HookState.WAITING;
     private boolean hadHooks;
@@ -131,22 +135,49 @@ public final class ProcessHost implements NodeProcess {
         return failure != null && failure.node() == process.node().index();
     }
 
-    /** Returns true if the process ends or is restarted once its main method has thrown. */
-    boolean endsWithMain() {
-        return hasLivenessProbe() || isIdle();
-    }
-
-    /** Called when a fault has made the main method throw. As in a real JVM, the other threads go on. */
-    void mainFailed() {
-        if (endsWithMain()) {
+    /**
+     * Called when a fault has made the main method throw. As in a real JVM, the other threads go on.
+     *
+     * @param outcome is told whether the process exits, once that is known
+     */
+    void mainFailed(Consumer<Boolean> outcome) {
+        if (hasLivenessProbe() || isIdle()) {
+            outcome.accept(true);
             restart();
             return;
         }
-        StepNotes.note(Note.Kind.SETBACK,
-                () -> Clause.of("loses its main thread; the JVM lives on, and no liveness probe restarts it"));
+        StepNotes.note(Note.Kind.SETBACK, () -> Clause.of("loses its main thread"));
+        outcomeOfFailedMain = outcome;
         health.lostMainThread();
         markStarted(null);
         restartIfEnded();
+        if (!ending) {
+            awaitOtherThreads();
+        }
+    }
+
+    /** Gives the threads that a failed main method has told to stop, such as those of a web server, time to end. */
+    private void awaitOtherThreads() {
+        long fromNanos = world.nowNanos();
+        later("last-threads", LAST_THREADS_NANOS, () -> {
+            if (ending) {
+                return;
+            }
+            long nowNanos = world.nowNanos();
+            if (process.node().stalls().stream().anyMatch(stall -> stall.nanosBetween(fromNanos, nowNanos) > 0)) {
+                awaitOtherThreads();
+                return;
+            }
+            StepNotes.note(Note.Kind.SETBACK,
+                    () -> Clause.of("lives on without its main thread, and no liveness probe restarts it"));
+            reportOutcomeOfFailedMain(false);
+        });
+    }
+
+    private void reportOutcomeOfFailedMain(boolean exits) {
+        Consumer<Boolean> outcome = outcomeOfFailedMain;
+        outcomeOfFailedMain = known -> {};
+        outcome.accept(exits);
     }
 
     /** Returns true if neither an actor library nor a thread keeps the JVM alive. */
@@ -220,6 +251,7 @@ public final class ProcessHost implements NodeProcess {
 
     /** Ends the process when its shutdown hooks have run, and then restarts the node. */
     void restart() {
+        reportOutcomeOfFailedMain(true);
         markExit();
         ending = true;
         health.ended();

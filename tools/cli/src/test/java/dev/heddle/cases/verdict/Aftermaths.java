@@ -212,4 +212,17 @@ final class Aftermaths {
         var desk = Actors.node("desk", n -> new Desk());
         return Scenario.of(desk).clientsSend(desk, rng -> "wait");
     }
+
+    /** Like Spring Boot with Tomcat, it tells its server's thread to stop, and does not wait for that. */
+    static Scenario stopsItsThreadsAfterAFailedStart() {
+        return calling(call -> {
+            ExecutorService server = Executors.newFixedThreadPool(1);
+            server.execute(() -> {});
+            try {
+                call.run();
+            } finally {
+                server.shutdown();
+            }
+        });
+    }
 }

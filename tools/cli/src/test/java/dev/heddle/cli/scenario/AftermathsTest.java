@@ -44,7 +44,7 @@ class AftermathsTest {
 
     @ParameterizedTest
     @CsvSource({"acceptsItsExit", "haltsWhenAskedToStop", "haltsAtADiskError", "exitsWhenDowned", "losesATaskOfAPool",
-        "restartsAfterAFailedStart", "waitsForWorkInAPool"})
+        "restartsAfterAFailedStart", "stopsItsThreadsAfterAFailedStart", "waitsForWorkInAPool"})
     void doesNotAskAboutAnExpectedEnd(String scenario) {
         CliRun run = fuzz(scenario);
         assertEquals(ExitCode.OK, run.exit(), run::toString);
