@@ -4,8 +4,8 @@
 ENGINE='harness|invariants|minimizer|pipeline|raft-target'
 RUNTIME='simulator|aspects'
 
-# The columns are the name, the minutes on two cores, and the paths whose changes call for the job. A job may take
-# up to 20 minutes, and counts as 20 until it is timed. Of the jobs of one path, a landing prefers the earlier ones.
+# The columns are the name, the minutes on two cores, and the paths whose changes call for the job. Of the jobs of one
+# path, a landing prefers the earlier ones.
 JOBS="\
 gate             12  .
 tools            13  $ENGINE|$RUNTIME|extensions|tools|examples/protocols
@@ -15,30 +15,30 @@ conformance       5  $RUNTIME|checks/(conformance|containers|scoreboard)|extensi
 extensions        8  extensions|simulator
 end-to-end        3  .ci|heddle|pipeline|tools/(action|cli|common|release)|checks/benchmarks
 pages             3  README.md|docs|pipeline/report
-maven-plugin      5  tools/(maven-plugin|common|junit)
+maven-plugin      3  tools/(maven-plugin|common|junit)
 builds            9  tools/(common|junit|gradle-plugin|gradle-marker|sbt-plugin|scala)|checks/ways-in
-correct-clusters  7  $RUNTIME|invariants|checks/correct-clusters
+correct-clusters  6  $RUNTIME|invariants|checks/correct-clusters
 examples         10  examples|extensions/existing-tests
 mutants-1        14  extensions/services/trials|checks/mutants
 mutants-2        12  extensions/services/trials|checks/mutants
-slow-tools       20  minimizer|pipeline|tools/(cli|common|join)|checks/explanation-files
-slow-akka        20  aspects|tools/bundles/akka
-pekko            20  aspects|tools/bundles
+slow-tools        6  minimizer|pipeline|tools/(cli|common|join)|checks/explanation-files
+slow-akka         5  aspects|tools/bundles/akka
+pekko             7  aspects|tools/bundles
 kafka            12  extensions/services/kafka|examples/order-service
 postgres         13  extensions/services/(postgres|jdbc)
 postgres-repeats 16  extensions/services/postgres
 libraries         7  aspects/libraries|extensions/services|checks/(consensus|databases|embedded-servers|libraries|network)
-more-clusters    20  aspects|checks/correct-clusters
-reported-bugs    20  checks/(known-bugs|explanations|opendaylight.*)
-known-bugs       20  checks/known-bugs
+more-clusters    16  aspects|checks/correct-clusters
+reported-bugs     5  checks/(known-bugs|explanations|opendaylight.*)
+known-bugs       10  checks/known-bugs
 newest-releases  20  checks/newest-releases
 newest-postgres  20  extensions/services/postgres
 ways-in          11  checks/ways-in|tools/action|action.yml
 linux            20  checks/network|.ci/kills
-doc-commands     20  docs
-speed            20  checks/benchmarks
-scoreboard-1     20  checks/scoreboard
-scoreboard-2     20  checks/scoreboard"
+doc-commands     17  docs
+speed            12  checks/benchmarks
+scoreboard-1     32  checks/scoreboard
+scoreboard-2     45  checks/scoreboard"
 
 MAIN_BUILDS=(gradle-guide sbt-guide sbt-multi-jvm sbt-play sbt-service sbt-specs2)
 
@@ -299,7 +299,8 @@ job_speed() {
 job_scoreboard_1() {
     build
     step "the searches"
-    in_parallel 'checks/scoreboard/run 1/4' 'checks/scoreboard/run 2/4'
+    # The second quarter has the slowest row, so it is halved, and begins first.
+    in_parallel 'checks/scoreboard/run 2/8' 'checks/scoreboard/run 6/8' 'checks/scoreboard/run 1/4'
 }
 
 job_scoreboard_2() {

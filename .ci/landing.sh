@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # Chooses the jobs that a change must pass before it lands. .ci/run sources this file after jobs.sh.
 
-# The sum of the minutes in JOBS. The rest of an hour is for downloads and slower machines.
-LANDING_MINUTES=45
+# The sum of the minutes in JOBS. A slow machine takes half as long again.
+LANDING_MINUTES=40
 
 # A change to these paths calls for every job.
 COMMON_PATHS='pom.xml|.mvn'
