@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
  */
 record ScriptCaptures(List<ReplyCapture> captures, List<String> untranslated) {
     static ScriptCaptures ofPostman(String script) {
-        return of(script.replaceAll("\\b(pm\\.\\w+\\.set|postman\\.set\\w+Variable)\\b", "client.global.set")
+        // In Postman, "response" can only be the script's own variable.
+        return of(script.replaceAll("(?<![\\w.$\"'])response\\b", "response_")
+                .replaceAll("\\b(pm\\.\\w+\\.set|postman\\.set\\w+Variable)\\b", "client.global.set")
                 .replaceAll("\\bpm\\.response\\.(json|text)\\(\\)|(?<![\\w.$\"'])responseBody\\b(?!\\s*=[^=])",
                         ReplyCapture.BODY)
                 .replaceAll("\\b(pm\\.response\\.headers\\.get|postman\\.getResponseHeader)\\b",

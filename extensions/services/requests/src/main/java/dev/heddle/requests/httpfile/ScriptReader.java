@@ -110,7 +110,7 @@ final class ScriptReader {
         }
         String name = ScriptTokens.unquote(tokens.next());
         tokens.skip(1);
-        ScriptValues values = new ScriptValues(tokens, locals, request);
+        ScriptValues values = values();
         List<Term> value = values.closedBy(")", values.expression());
         boolean readsReply = !TermLists.find(CapturedValue.class, value).isEmpty();
         if (certainty == Certainty.OTHERWISE && !readsReply) {
@@ -123,6 +123,10 @@ final class ScriptReader {
         assignments.add(new Assignment(name, isPlain ? value : List.of(new Computed(line)), kind, request));
     }
 
+    private ScriptValues values() {
+        return new ScriptValues(tokens, locals, request, isLenient);
+    }
+
     private void readLocal() {
         FileLine line = tokens.line();
         boolean isDeclaration = DECLARATIONS.contains(tokens.peek(-1));
@@ -130,7 +134,7 @@ final class ScriptReader {
         String name = tokens.next();
         boolean isFirstValue = tokens.isAt("=") && (isDeclaration || isLenient || !locals.containsKey(name));
         tokens.skip(1);
-        List<Term> value = new ScriptValues(tokens, locals, request).expression();
+        List<Term> value = values().expression();
         boolean nextLineStartsStatement = ScriptTokens.isName(tokens.peek(0)) && tokens.line().number() > line.number();
         boolean isComplete = STATEMENT_ENDS.contains(tokens.peek(0)) || nextLineStartsStatement;
         locals.put(name, runsOnce && isFirstValue && isComplete ? value : List.of(new Computed(line)));
@@ -141,14 +145,14 @@ final class ScriptReader {
         Map<String, String> members = new TreeMap<>();
         do {
             tokens.skip(1);
-            String member = tokens.next();
-            boolean isRenamed = tokens.isAt(":");
-            members.put(isRenamed ? tokens.peek(1) : member, member);
-            tokens.skip(isRenamed ? 2 : 0);
+            if (ScriptTokens.isName(tokens.peek(0))) {
+                members.put(tokens.peek(tokens.peek(1).equals(":") ? 2 : 0), tokens.peek(0));
+            }
+            tokens.skipToEndOfItem();
         } while (tokens.isAt(","));
         if (tokens.isAt("} =")) {
             tokens.skip(2);
-            ScriptValues values = new ScriptValues(tokens, locals, request);
+            ScriptValues values = values();
             List<Term> object = values.expression();
             members.forEach((local, member) -> locals.put(local, values.memberOf(object, member)));
         }

@@ -70,6 +70,23 @@ final class ScriptTokens {
         position += count;
     }
 
+    /** Skips to the next comma, semicolon, closing bracket or line that is not within a bracket. */
+    void skipToEndOfItem() {
+        int line = hasNext() ? line().number() : 0;
+        for (int depth = 0; hasNext(); position++) {
+            String token = peek(0);
+            if (depth == 0 && (",;)]}".contains(token) || line().number() > line)) {
+                return;
+            }
+            if ("([{".contains(token)) {
+                depth++;
+            } else if (")]}".contains(token)) {
+                depth--;
+            }
+            line = line().number();
+        }
+    }
+
     int position() {
         return position;
     }

@@ -33,12 +33,14 @@ final class ScriptValues {
     private final ScriptTokens tokens;
     private final Map<String, List<Term>> locals;
     private final int request;
+    private final boolean ignoresDefaults;
 
     /** @param request the index of the request to which the script belongs */
-    ScriptValues(ScriptTokens tokens, Map<String, List<Term>> locals, int request) {
+    ScriptValues(ScriptTokens tokens, Map<String, List<Term>> locals, int request, boolean ignoresDefaults) {
         this.tokens = tokens;
         this.locals = locals;
         this.request = request;
+        this.ignoresDefaults = ignoresDefaults;
     }
 
     /** Parses the longest plain expression. The caller checks what follows it. */
@@ -46,12 +48,12 @@ final class ScriptValues {
         List<List<Term>> alternatives = new ArrayList<>(List.of(concatenation()));
         while (tokens.isAt("||") || tokens.isAt("??")) {
             tokens.skip(1);
-            // An empty default would hide that the value is missing.
-            if (tokens.isAt("{ }") || tokens.isAt("[ ]")) {
-                tokens.skip(2);
-                continue;
+            if (ignoresDefaults) {
+                tokens.skipToEndOfItem();
+                break;
             }
             List<Term> fallback = concatenation();
+            // An empty default would hide that the value is missing.
             if (!fallback.equals(EMPTY_STRING)) {
                 alternatives.add(fallback);
             }
@@ -236,7 +238,7 @@ final class ScriptValues {
         while (embedded.find()) {
             ScriptTokens inner =
                     new ScriptTokens((embedded.group(1) + ";").lines().map(tokens.line()::withText).toList());
-            ScriptValues values = new ScriptValues(inner, locals, request);
+            ScriptValues values = new ScriptValues(inner, locals, request, ignoresDefaults);
             terms.add(new Verbatim(text.substring(end, embedded.start())));
             terms.addAll(values.closedBy(";", values.expression()));
             end = embedded.end();

@@ -3,7 +3,6 @@ package dev.heddle.requests.httpfile;
 import dev.heddle.requests.httpfile.ExchangeValue.InBody;
 import dev.heddle.requests.httpfile.ExchangeValue.InHeader;
 import dev.heddle.requests.httpfile.Term.CapturedValue;
-import dev.heddle.requests.httpfile.Term.Varying;
 import java.util.List;
 
 /** A variable that a script sets after a reply, as a draft of a request file needs to know it. */
@@ -29,7 +28,6 @@ public sealed interface SetVariable {
             return new Otherwise(name);
         }
         return switch (value.getFirst()) {
-            case Varying varying -> of(name, varying.alternatives().getFirst());
             case CapturedValue(_, InBody body) -> new FromBody(name, body.path().steps());
             case CapturedValue(_, InHeader header) -> new FromHeader(name, header.name());
             default -> new Otherwise(name);

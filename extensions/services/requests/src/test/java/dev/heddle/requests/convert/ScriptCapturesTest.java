@@ -18,6 +18,10 @@ class ScriptCapturesTest {
             let j; j = 1; j = pm.response.json().a || {}; pm.globals.set('x', j.b)      @ response.body.a.b
             var responseBody = pm.response.json(); pm.globals.set('x', responseBody.id) @ response.body.id
             pm.globals.set('x', String(pm.response.json().id || 7))                     @ response.body.id
+            var response = pm.response.json(); pm.globals.set('x', response.token)      @ response.body.token
+            const j = pm.response.json(), d = j.data || j; pm.globals.set('x', d.id)    @ response.body.data.id
+            pm.globals.set('x', pm.response.json().id || pm.environment.get('id'))      @ response.body.id
+            const {a = [], id, ...rest,} = pm.response.json(); pm.globals.set('x', id)  @ response.body.id
             pm.globals.set(name, 1); pm.globals.set('x', pm.response.text())            @ response.body
             pm.globals.set('x', postman.getResponseHeader('ETag'))          @ response.headers.valueOf("ETag")
             if (a) { pm.globals.set('x', responseBody) } else { pm.globals.set('x', '') } @ response.body
