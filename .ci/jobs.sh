@@ -33,7 +33,7 @@ reported-bugs     5  checks/(known-bugs|explanations|opendaylight.*)
 known-bugs       10  checks/known-bugs
 newest-releases  20  checks/newest-releases
 newest-postgres  20  extensions/services/postgres
-ways-in          11  checks/ways-in|tools/action|action.yml
+ways-in          11  checks/ways-in|tools/(action|sbt-plugin)|action.yml
 linux            20  checks/network|.ci/kills
 doc-commands     17  docs
 speed            12  checks/benchmarks

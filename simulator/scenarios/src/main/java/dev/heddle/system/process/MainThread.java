@@ -4,6 +4,7 @@ import dev.heddle.api.ApplicationMain;
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.UnreadableException;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.Excuse;
@@ -109,7 +110,8 @@ final class MainThread {
         } catch (Throwable thrown) {
             Excuse excuse = excuseFor(thrown);
             if (excuse != Excuse.NONE) {
-                failByFault(thrown, excuse);
+                askUnlessExpected(thrown, excuse);
+                host.mainFailed();
                 return;
             }
             String failure = "threw " + StableText.of((Object) thrown);
@@ -141,18 +143,22 @@ final class MainThread {
     }
 
     /**
-     * Handles a fault's exception from main. It needs no question if the process was on its way out anyway, or if it is
-     * restarted after an injected exception, or after a start during a fault.
+     * Asks about a fault's exception from main, unless the process was on its way out anyway, or is restarted after an
+     * injected exception, or after a start during a fault.
      */
-    private void failByFault(Throwable thrown, Excuse excuse) {
-        boolean wasLeaving = host.isEnding() || stage() == Excuses.ProcessStage.LEAVING;
+    private void askUnlessExpected(Throwable thrown, Excuse excuse) {
+        if (host.isEnding() || stage() == Excuses.ProcessStage.LEAVING || !node.up()) {
+            return;
+        }
         boolean mayRestart =
                 excuse == Excuse.VALID && (InjectedException.causes(thrown) || node.isServer() || isComingUp());
-        host.mainFailed(exits -> {
-            if (!wasLeaving && !(exits && mayRestart)) {
-                port.question(node, thrown, readable -> FailureQuestions.ofFailedMain(node, readable, exits));
-            }
-        });
+        if (!host.endsWithMain()) {
+            Throwable readable = UnreadableException.unlessReadable(thrown);
+            port.log().notes().addThrow(readable);
+            host.awaitEndAfter(readable, mayRestart);
+        } else if (!mayRestart) {
+            port.question(node, thrown, readable -> FailureQuestions.ofFailedMain(node, readable, true));
+        }
     }
 
     /** Returns true if the process has yet to accept clients, or has hardly run. */

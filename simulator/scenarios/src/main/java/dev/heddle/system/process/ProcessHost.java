@@ -17,13 +17,12 @@ import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.system.cluster.ClusterEnvironment;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /** One process of a node, with its life cycle. The node restarts when the process exits, as a pod does. */
 public final class ProcessHost implements NodeProcess {
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final long LAST_THREADS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     final ProcessPlugin plugin;
     final ProcessHealth health;
@@ -43,7 +42,8 @@ public final class ProcessHost implements NodeProcess {
     /** True once nothing but its shutdown hooks keeps the process from exiting. */
     private boolean ending;
 
-    private Consumer<Boolean> outcomeOfFailedMain = exits -> {};
+    /** Present until it is known whether the JVM lives on without its main thread. */
+    private Optional<FailedMain> failedMain = Optional.empty();
 
     private HookState hooks = HookState.WAITING;
     private boolean hadHooks;
@@ -135,49 +135,32 @@ public final class ProcessHost implements NodeProcess {
         return failure != null && failure.node() == process.node().index();
     }
 
-    /**
-     * Called when a fault has made the main method throw. As in a real JVM, the other threads go on.
-     *
-     * @param outcome is told whether the process exits, once that is known
-     */
-    void mainFailed(Consumer<Boolean> outcome) {
-        if (hasLivenessProbe() || isIdle()) {
-            outcome.accept(true);
+    /** Returns true if the process ends or is restarted once its main method has thrown. */
+    boolean endsWithMain() {
+        return hasLivenessProbe() || isIdle();
+    }
+
+    /** Called when a fault has made the main method throw. As in a real JVM, the other threads go on. */
+    void mainFailed() {
+        if (endsWithMain()) {
             restart();
             return;
         }
-        StepNotes.note(Note.Kind.SETBACK, () -> Clause.of("loses its main thread"));
-        outcomeOfFailedMain = outcome;
+        StepNotes.note(Note.Kind.SETBACK,
+                () -> Clause.of("loses its main thread, while others go on; no liveness probe restarts it"));
         health.lostMainThread();
         markStarted(null);
         restartIfEnded();
-        if (!ending) {
-            awaitOtherThreads();
-        }
     }
 
-    /** Gives the threads that a failed main method has told to stop, such as those of a web server, time to end. */
-    private void awaitOtherThreads() {
-        long fromNanos = world.nowNanos();
-        later("last-threads", LAST_THREADS_NANOS, () -> {
-            if (ending) {
-                return;
-            }
-            long nowNanos = world.nowNanos();
-            if (process.node().stalls().stream().anyMatch(stall -> stall.nanosBetween(fromNanos, nowNanos) > 0)) {
-                awaitOtherThreads();
-                return;
-            }
-            StepNotes.note(Note.Kind.SETBACK,
-                    () -> Clause.of("lives on without its main thread, and no liveness probe restarts it"));
-            reportOutcomeOfFailedMain(false);
-        });
+    void awaitEndAfter(Throwable thrownByMain, boolean mayRestart) {
+        failedMain = Optional.of(new FailedMain(world, process.node(), thrownByMain, mayRestart));
     }
 
-    private void reportOutcomeOfFailedMain(boolean exits) {
-        Consumer<Boolean> outcome = outcomeOfFailedMain;
-        outcomeOfFailedMain = known -> {};
-        outcome.accept(exits);
+    /** Called when the process crashes or is asked to stop, and when the execution ends. */
+    void judgeFailedMain() {
+        failedMain.ifPresent(FailedMain::outlived);
+        failedMain = Optional.empty();
     }
 
     /** Returns true if neither an actor library nor a thread keeps the JVM alive. */
@@ -238,6 +221,7 @@ public final class ProcessHost implements NodeProcess {
 
     @Override
     public void shutDown() {
+        judgeFailedMain();
         isAskedToStop = true;
         markExit();
         later(TimerKind.SHUTDOWN.label(), 0, () -> {
@@ -251,7 +235,8 @@ public final class ProcessHost implements NodeProcess {
 
     /** Ends the process when its shutdown hooks have run, and then restarts the node. */
     void restart() {
-        reportOutcomeOfFailedMain(true);
+        failedMain.ifPresent(FailedMain::exited);
+        failedMain = Optional.empty();
         markExit();
         ending = true;
         health.ended();

@@ -172,6 +172,7 @@ public final class ProcessSystem extends ScenarioSystem {
 
     @Override
     public void executionEnded() {
+        Stream.of(hosts).filter(Objects::nonNull).forEach(ProcessHost::judgeFailedMain);
         observe(() -> Stream.of(hosts).filter(Objects::nonNull).forEach(starts::add));
         starts.reportTo(world.port());
         observe(() -> Stream.of(hosts).filter(host -> host != null && host.process().node().isClient())
@@ -183,6 +184,7 @@ public final class ProcessSystem extends ScenarioSystem {
         // There is no host if a service failed to start.
         if (hosts[node.index()] != null) {
             observe(() -> starts.add(hosts[node.index()]));
+            hosts[node.index()].judgeFailedMain();
             hosts[node.index()].plugin.crashed();
             pauseNanos[node.index()] = hosts[node.index()].pauseBeforeNextNanos;
         }

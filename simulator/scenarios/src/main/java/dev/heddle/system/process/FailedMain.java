@@ -1,0 +1,63 @@
+package dev.heddle.system.process;
+
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.world.FailureQuestions;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Task;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A main method that a fault has ended while other threads run. Whether the JVM lives on shows only later: a failed
+ * start often tells its server's threads to stop, and does not wait for them.
+ */
+final class FailedMain {
+    /** The time that those threads get. Netty's default quiet period takes two seconds of it. */
+    private static final long ENDING_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final World world;
+    private final Node node;
+    private final long failedNanos;
+    private final boolean mayRestart;
+    private final Violation ofExit;
+    private final Violation ofLivingOn;
+
+    /** @param mayRestart true if an exit and a restart need no question */
+    FailedMain(World world, Node node, Throwable readable, boolean mayRestart) {
+        this.world = world;
+        this.node = node;
+        this.mayRestart = mayRestart;
+        failedNanos = world.nowNanos();
+        ofExit = FailureQuestions.ofFailedMain(node, readable, true);
+        ofLivingOn = FailureQuestions.ofFailedMain(node, readable, false);
+    }
+
+    /** Called when the process ends by itself. */
+    void exited() {
+        if (hasHadTime()) {
+            world.port().question(ofLivingOn);
+        } else if (!mayRestart) {
+            world.port().question(ofExit);
+        }
+    }
+
+    /** Called when a fault stops the process first, or the execution ends. */
+    void outlived() {
+        boolean mayBeEnding = !hasHadTime() && (stalledNanos() > 0 || hasThreadToRun());
+        if (!mayBeEnding || !mayRestart) {
+            world.port().question(ofLivingOn);
+        }
+    }
+
+    private boolean hasHadTime() {
+        return world.nowNanos() - failedNanos - stalledNanos() >= ENDING_NANOS;
+    }
+
+    private long stalledNanos() {
+        return node.stalls().stream().mapToLong(stall -> stall.nanosBetween(failedNanos, world.nowNanos())).sum();
+    }
+
+    private boolean hasThreadToRun() {
+        return world.ready().stream().anyMatch(step -> step instanceof Task && node.equals(step.receiver().node()));
+    }
+}
