@@ -31,10 +31,10 @@ libraries         7  aspects/libraries|extensions/services|checks/(consensus|dat
 more-clusters    16  aspects|checks/correct-clusters
 reported-bugs     5  checks/(known-bugs|explanations|opendaylight.*)
 known-bugs       10  checks/known-bugs
-newest-releases  20  checks/newest-releases
-newest-postgres  20  extensions/services/postgres
+newest-releases   5  checks/newest-releases
+newest-postgres  12  extensions/services/postgres
 ways-in          11  checks/ways-in|tools/(action|sbt-plugin)|action.yml
-linux            20  checks/network|.ci/kills
+linux             7  checks/network|.ci/kills
 doc-commands     17  docs
 speed            12  checks/benchmarks
 scoreboard-1     32  checks/scoreboard

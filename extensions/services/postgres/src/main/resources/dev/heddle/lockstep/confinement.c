@@ -7,6 +7,7 @@
 #include <limits.h>
 #include <sys/auxv.h>
 #include <sys/prctl.h>
+#include <sys/syscall.h>
 
 #define CALLER __builtin_return_address(0)
 #define COUNT(array) (sizeof(array) / sizeof *(array))
@@ -268,6 +269,12 @@ DIR *opendir(const char *path) {
 
 int stat(const char *path, struct stat *status) {
     return role == SERVER && blocks_read(path, CALLER) ? -1 : REAL(stat)(path, status);
+}
+
+// A server that was built for a glibc before 2.33, as conda-forge's is, calls this in place of stat.
+int __xstat(int version, const char *path, struct stat *status) {
+    (void) version;
+    return role == SERVER && blocks_read(path, CALLER) ? -1 : syscall(SYS_newfstatat, AT_FDCWD, path, status, 0);
 }
 
 int chmod(const char *path, mode_t mode) {
