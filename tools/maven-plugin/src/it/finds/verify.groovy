@@ -11,7 +11,7 @@ says xml, 'left from 0 to -1'
 def found = new File(basedir, "$run/minimized.schedule").text
 def kept = new File(basedir, name).text
 // The page shows the command of this build, not that of the JVM which made the page.
-says new File(basedir, "$run/report.html").text, "mvn heddle:replay -Dheddle.schedules=$run/minimized.schedule"
+says new File(basedir, "$run/report.html").text, "mvn test-compile heddle:replay -Dheddle.schedules=$run/minimized.schedule"
 assert found == kept && kept.readLines().count { it.contains(' command ') } == 2
 // Called directly, the goal fuzz fails by itself.
 def second = log.substring(log.indexOf('Building finds', log.indexOf('Building finds') + 1), log.lastIndexOf('Building finds'))

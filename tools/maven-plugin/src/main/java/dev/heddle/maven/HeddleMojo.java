@@ -160,7 +160,7 @@ abstract class HeddleMojo extends AbstractMojo {
     /** Returns the JVM for scenarios. */
     final ForkedJvm jvm() {
         return jvm(ForkedJvm.Host.in(base()), List.of())
-                .replayingWith("mvn " + goal("replay") + " -Dheddle.schedules=%s", base());
+                .replayingWith("mvn test-compile " + goal("replay") + " -Dheddle.schedules=%s", base());
     }
 
     /** @param ofTests the options of the build's test JVM */
