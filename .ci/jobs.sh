@@ -37,8 +37,10 @@ ways-in          11  checks/ways-in|tools/(action|sbt-plugin)|action.yml
 linux             7  checks/network|.ci/kills
 doc-commands     17  docs
 speed            12  checks/benchmarks
-scoreboard-1     32  checks/scoreboard
-scoreboard-2     45  checks/scoreboard"
+scoreboard-1     13  checks/scoreboard
+scoreboard-2     27  checks/scoreboard
+scoreboard-3     24  checks/scoreboard
+scoreboard-4     16  checks/scoreboard"
 
 MAIN_BUILDS=(gradle-guide sbt-guide sbt-multi-jvm sbt-play sbt-service sbt-specs2)
 
@@ -296,15 +298,14 @@ job_speed() {
     checks/benchmarks/run --against "$work/baseline" 1 shop raft-minute
 }
 
-job_scoreboard_1() {
-    build
-    step "the searches"
-    # The second quarter has the slowest row, so it is halved, and begins first.
-    in_parallel 'checks/scoreboard/run 2/8' 'checks/scoreboard/run 6/8' 'checks/scoreboard/run 1/4'
-}
+job_scoreboard_1() { search_scoreboard 1/8 5/8; }
+# The shard 6/16 has the slowest row, so it gets a core to itself.
+job_scoreboard_2() { search_scoreboard 6/16 2/8 14/16; }
+job_scoreboard_3() { search_scoreboard 3/8 7/8; }
+job_scoreboard_4() { search_scoreboard 4/8 8/8; }
 
-job_scoreboard_2() {
+search_scoreboard() { # shards
     build
     step "the searches"
-    in_parallel 'checks/scoreboard/run 3/4' 'checks/scoreboard/run 4/4'
+    in_parallel "${@/#/checks/scoreboard/run }"
 }

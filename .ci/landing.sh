@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Chooses the jobs that a change must pass before it lands. .ci/run sources this file after jobs.sh.
 
-# The sum of the minutes in JOBS. A slow machine takes half as long again.
+# The budget for a landing's jobs, in the minutes of JOBS. A slow machine takes 50% longer.
 LANDING_MINUTES=40
 
 # A change to these paths calls for every job.
