@@ -70,7 +70,7 @@ final class ScriptTokens {
         position += count;
     }
 
-    /** Skips to the next comma, semicolon, closing bracket or line that is not within a bracket. */
+    /** Skips to the next comma, semicolon, closing bracket or line break outside brackets. */
     void skipToEndOfItem() {
         int line = hasNext() ? line().number() : 0;
         for (int depth = 0; hasNext(); position++) {
