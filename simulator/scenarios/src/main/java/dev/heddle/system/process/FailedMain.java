@@ -3,8 +3,10 @@ package dev.heddle.system.process;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.FailureQuestions;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
-import dev.heddle.harness.world.delivery.Task;
+import dev.heddle.harness.world.delivery.Pending;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -41,10 +43,12 @@ final class FailedMain {
         }
     }
 
-    /** Called when a fault stops the process first, or the execution ends. */
+    /**
+     * Called when a fault stops the process first, or the execution ends. If the remaining threads might still have
+     * ended in time, this execution has not shown whether the JVM lives on.
+     */
     void outlived() {
-        boolean mayBeEnding = !hasHadTime() && (stalledNanos() > 0 || hasThreadToRun());
-        if (!mayBeEnding || !mayRestart) {
+        if (hasHadTime() || !mayEndInTime()) {
             world.port().question(ofLivingOn);
         }
     }
@@ -57,7 +61,14 @@ final class FailedMain {
         return node.stalls().stream().mapToLong(stall -> stall.nanosBetween(failedNanos, world.nowNanos())).sum();
     }
 
-    private boolean hasThreadToRun() {
-        return world.ready().stream().anyMatch(step -> step instanceof Task && node.equals(step.receiver().node()));
+    private boolean mayEndInTime() {
+        // A crash discards the node's timers, and a stall postpones them.
+        if (!node.up() || stalledNanos() > 0) {
+            return true;
+        }
+        List<? extends Pending> steps =
+                world.simulated() ? world.time().dueBy(failedNanos + ENDING_NANOS) : world.ready();
+        return steps.stream().anyMatch(step -> node.equals(step.receiver().node())
+                || (step instanceof Message message && node.equals(message.from().node())));
     }
 }

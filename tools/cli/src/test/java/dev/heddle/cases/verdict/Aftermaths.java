@@ -104,7 +104,7 @@ final class Aftermaths {
     }
 
     /** Hands a call that a fault can fail to the given code. */
-    private static Scenario calling(Consumer<Runnable> caller) {
+    private static ProcessScenario calling(Consumer<Runnable> caller) {
         var counter = Scenario.fake(Counter.class, MemoryCounter::new);
         return running(() -> {
             Counter client = counter.client();
@@ -154,6 +154,25 @@ final class Aftermaths {
             Executors.newFixedThreadPool(1).execute(() -> {});
             call.run();
         });
+    }
+
+    static Scenario outlivesItsMainThreadWithATimer() {
+        return calling(call -> {
+            Executors.newScheduledThreadPool(1).scheduleAtFixedRate(() -> {}, 0, 300, TimeUnit.MILLISECONDS);
+            call.run();
+        });
+    }
+
+    /** Like Netty's threads, this one ends after a quiet period. A crash may come first. */
+    static Scenario stopsItsThreadsLate() {
+        return calling(call -> {
+            ScheduledExecutorService server = Executors.newScheduledThreadPool(1);
+            try {
+                call.run();
+            } finally {
+                server.schedule(server::shutdown, 4, TimeUnit.SECONDS);
+            }
+        }).tolerates(Fault.CRASH);
     }
 
     /** After a restart, the server never works again. */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ class AftermathsTest {
             throwsInPeriodicTasks, no-uncaught-exception dead periodic task by java.lang.IllegalStateException@
             throwsInPeriodicTasks, no-uncaught-exception dead periodic task by java.lang.ArithmeticException@
             outlivesItsMainThread, no-uncaught-exception dead main thread
+            outlivesItsMainThreadWithATimer, no-uncaught-exception dead main thread
             blocksInAHandler,      no-deadlock blocked@Aftermaths
             """)
     void asksAboutWorkThatEnds(String scenario, String signature) {
@@ -47,6 +49,13 @@ class AftermathsTest {
         "restartsAfterAFailedStart", "stopsItsThreadsAfterAFailedStart", "waitsForWorkInAPool"})
     void doesNotAskAboutAnExpectedEnd(String scenario) {
         CliRun run = fuzz(scenario);
+        assertEquals(ExitCode.OK, run.exit(), run::toString);
+    }
+
+    @Test
+    void doesNotAskAboutThreadsThatACrashKeepsFromEnding() {
+        CliRun run = CliRun.fuzzCase("verdict.Aftermaths#stopsItsThreadsLate", out,
+                "--no-minimize --executions 100 --classpath " + SilentMistakesTest.CLUSTER);
         assertEquals(ExitCode.OK, run.exit(), run::toString);
     }
 
