@@ -47,6 +47,11 @@ public final class FileErrors {
         return to(there.resolve("file"), e);
     }
 
+    /** Returns the whole message for a file that could not be read. */
+    public static String reading(Object file, IOException e) {
+        return e instanceof InputTextException refusal ? refusal.getMessage() : "cannot read " + file + ": " + words(e);
+    }
+
     /** Returns a readable form of the exception's type, unless it is uninformative, followed by its message. */
     public static String words(Exception e) {
         if (e.getClass() == IOException.class && e.getMessage() != null) {
