@@ -598,6 +598,7 @@
         <module>checks/pekko-guarantees</module>
         <module>checks/mutants</module>
         <module>checks/consensus</module>
+        <module>checks/edits</module>
       </modules>
     </profile>
     <!-- Some tests read /proc, or compare the simulation with the real system, and the simulation follows Linux. -->
