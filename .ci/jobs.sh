@@ -40,7 +40,8 @@ speed            12  checks/benchmarks
 scoreboard-1     13  checks/scoreboard
 scoreboard-2     27  checks/scoreboard
 scoreboard-3     24  checks/scoreboard
-scoreboard-4     16  checks/scoreboard"
+scoreboard-4     16  checks/scoreboard
+edits             7  checks/edits|harness|pipeline"
 
 MAIN_BUILDS=(gradle-guide sbt-guide sbt-multi-jvm sbt-play sbt-service sbt-specs2)
 
@@ -308,4 +309,10 @@ search_scoreboard() { # shards
     build
     step "the searches"
     in_parallel "${@/#/checks/scoreboard/run }"
+}
+
+job_edits() {
+    build
+    step "the replays after each edit"
+    checks/edits/run --parallel 2
 }

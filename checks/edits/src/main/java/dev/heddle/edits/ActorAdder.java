@@ -11,7 +11,8 @@ import javax.lang.model.element.TypeElement;
  * message. Each process also gets a thread with a task that runs every second.
  */
 final class ActorAdder extends SourceEditor {
-    private static final Pattern CLASSIC_ACTOR = Pattern.compile("(akka|org\\.apache\\.pekko)\\..*Abstract\\w*Actor\\w*");
+    private static final Pattern CLASSIC_ACTOR =
+            Pattern.compile("(akka|org\\.apache\\.pekko)\\..*Abstract\\w*Actor\\w*");
     private static final Pattern TYPED_SETUP = Pattern.compile("(.*\\.javadsl\\.Behaviors)\\.setup");
 
     private static final String CLASSIC_CHILD = """

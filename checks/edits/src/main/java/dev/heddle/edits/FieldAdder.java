@@ -46,7 +46,7 @@ final class FieldAdder extends SourceEditor {
     @Override
     public Void visitMethod(MethodTree tree, Void unused) {
         ExecutableElement method = (ExecutableElement) element();
-        if (isCanonical(method) && isWritten(tree) && !sources.elements().isCompactConstructor(method)) {
+        if (sources.isCanonical(method) && isWritten(tree) && !sources.elements().isCompactConstructor(method)) {
             addToList(tree.getParameters(), recordOf(method), original().indexOf(')', start(tree)), DECLARATION);
             insert(end(tree) - 1, "this.traceId = traceId;\n");
         }
@@ -76,7 +76,7 @@ final class FieldAdder extends SourceEditor {
 
     @Override
     public Void visitMemberReference(MemberReferenceTree tree, Void unused) {
-        if (!isCanonical(element())) {
+        if (!sources.isCanonical(element())) {
             return super.visitMemberReference(tree, null);
         }
         TypeElement type = recordOf(element());
@@ -102,7 +102,7 @@ final class FieldAdder extends SourceEditor {
     }
 
     private void addArgument(Tree call, List<? extends Tree> arguments) {
-        if (isWritten(call) && isCanonical(element())) {
+        if (isWritten(call) && sources.isCanonical(element())) {
             addToList(arguments, recordOf(element()), end(call) - 1, VALUE);
         }
     }
@@ -118,11 +118,6 @@ final class FieldAdder extends SourceEditor {
 
     private static int position(TypeElement type) {
         return type.getRecordComponents().size() / 2;
-    }
-
-    private boolean isCanonical(Element element) {
-        return element instanceof ExecutableElement constructor && sources.isOwnRecord(recordOf(constructor))
-                && sources.elements().isCanonicalConstructor(constructor);
     }
 
     private static TypeElement recordOf(Element constructor) {

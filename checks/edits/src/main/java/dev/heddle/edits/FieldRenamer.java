@@ -7,7 +7,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
-import javax.lang.model.element.Modifier;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
@@ -31,10 +30,10 @@ final class FieldRenamer extends Renamer {
     boolean renames(Element element) {
         Element owner = element.getEnclosingElement();
         return switch (element.getKind()) {
-            case FIELD, RECORD_COMPONENT ->
-                sources.isOwnRecord(owner) && !element.getModifiers().contains(Modifier.STATIC);
-            case PARAMETER -> owner instanceof ExecutableElement constructor
-                    && sources.elements().isCanonicalConstructor(constructor);
+            // The compiler also treats "this" as a field.
+            case FIELD, RECORD_COMPONENT -> sources.isOwnRecord(owner) && ((TypeElement) owner).getRecordComponents()
+                    .stream().anyMatch(component -> component.getSimpleName().equals(element.getSimpleName()));
+            case PARAMETER -> sources.isCanonical(owner);
             case METHOD -> sources.isOwnRecord(owner)
                     && sources.elements().recordComponentFor((ExecutableElement) element) != null
                     && !isInherited((ExecutableElement) element);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
@@ -24,6 +25,14 @@ record ParsedSources(List<CompilationUnitTree> units, Trees trees, Elements elem
     /** Returns true for a record of the program, as opposed to one of a library. */
     boolean isOwnRecord(Element element) {
         return element != null && element.getKind() == ElementKind.RECORD && trees.getPath(element) != null;
+    }
+
+    /** Returns true for the canonical constructor of one of the program's records. */
+    boolean isCanonical(Element element) {
+        // Without the check of the kind, javac also accepts a record's generated methods.
+        return element != null && element.getKind() == ElementKind.CONSTRUCTOR
+                && isOwnRecord(element.getEnclosingElement())
+                && elements.isCanonicalConstructor((ExecutableElement) element);
     }
 
     /** Returns the program's member records and top-level records that declare their own {@code toString}. */

@@ -43,10 +43,10 @@ record ReplayBatch(Path jar, List<Path> classPath, Path directory) {
     private int replay(String name, List<String> schedules) throws IOException, InterruptedException {
         run(List.of(JAVA, "-cp", jar.toString(), "dev.heddle.runner.process.JvmFlags", "replay"), "flags", "flags.txt");
         List<String> command = new ArrayList<>(List.of(JAVA, "@flags.txt", "-jar", jar.toString()));
-        Files.writeString(directory.resolve("classpath.txt"),
-                classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
-        command.addAll(List.of("replay", "--as-test", "--json", "--classpath",
-                Files.readString(directory.resolve("classpath.txt"))));
+        String entries = classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        // For those who want to repeat a replay by hand.
+        Files.writeString(directory.resolve("classpath.txt"), entries);
+        command.addAll(List.of("replay", "--as-test", "--json", "--classpath", entries));
         command.addAll(schedules);
         return run(command, name, name + ".json");
     }

@@ -55,7 +55,8 @@ public final class SurvivalCheck implements Callable<Integer> {
         root = root.toRealPath();
         jar = (jar == null ? root.resolve("tools/cli/target/heddle.jar") : jar).toRealPath();
         work = (work == null ? root.resolve("checks/edits/target/work") : work).toAbsolutePath();
-        List<ProgramGroup> groups = ProgramGroup.read(root).stream().filter(group -> !selected(group).isEmpty()).toList();
+        List<ProgramGroup> groups =
+                ProgramGroup.read(root).stream().filter(group -> !selected(group).isEmpty()).toList();
         if (groups.isEmpty()) {
             System.err.println("no program matches " + names + "; see checks/edits/programs.txt");
             return CommandLine.ExitCode.USAGE;
@@ -70,7 +71,8 @@ public final class SurvivalCheck implements Callable<Integer> {
                 cells.addAll(task.get());
             }
         }
-        List<String> rows = groups.stream().flatMap(group -> selected(group).stream()).map(GuardedProgram::name).toList();
+        List<String> rows =
+                groups.stream().flatMap(group -> selected(group).stream()).map(GuardedProgram::name).toList();
         SurvivalTable table = new SurvivalTable(rows, edits, cells);
         table.lines().forEach(System.out::println);
         System.out.println("The edited sources and the output of the replays are in " + work.resolve("EDIT/GROUP"));

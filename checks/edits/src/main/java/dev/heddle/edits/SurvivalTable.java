@@ -2,7 +2,6 @@ package dev.heddle.edits;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** The exit codes of the replays, and the verdict on them. A program has no cell for an edit that did not change it. */
 record SurvivalTable(List<String> programs, List<HarmlessEdit> edits, List<EditedReplay> cells) {
@@ -25,8 +24,7 @@ record SurvivalTable(List<String> programs, List<HarmlessEdit> edits, List<Edite
     }
 
     boolean passes() {
-        boolean meetsRate = 100 * edited(EditedReplay::isRight) >= REQUIRED_PERCENT * edited(cell -> true);
-        return meetsRate && cells.stream().noneMatch(EditedReplay::hidesBug);
+        return meetsGoal(controls()) && meetsGoal(edited());
     }
 
     List<String> lines() {
@@ -38,19 +36,29 @@ record SurvivalTable(List<String> programs, List<HarmlessEdit> edits, List<Edite
         lines.add("");
         lines.add("ok: exit code 10 with the bug, and 0 with the fix; otherwise these two codes");
         lines.add("n/a: the edit changes nothing in the program, so the pair is not counted");
-        List<EditedReplay> controls = cells.stream().filter(cell -> cell.edit() == HarmlessEdit.NONE).toList();
-        lines.add("unedited: %d of %d right; %d gave 0 with the bug".formatted(
-                controls.stream().filter(EditedReplay::isRight).count(), controls.size(),
-                controls.stream().filter(EditedReplay::hidesBug).count()));
-        lines.add("edited: %d of %d right; %d gave 0 with the bug"
-                .formatted(edited(EditedReplay::isRight), edited(cell -> true), edited(EditedReplay::hidesBug)));
-        lines.add("%s: %d%% of the edited pairs must be right, and none may give 0 with the bug"
+        lines.add("unedited: " + counts(controls()));
+        lines.add("edited: " + counts(edited()));
+        lines.add("%s: in both counts, %d%% must be right, and none may give 0 with the bug"
                 .formatted(passes() ? "passed" : "failed", REQUIRED_PERCENT));
         return lines;
     }
 
-    private long edited(Predicate<EditedReplay> condition) {
-        return cells.stream().filter(cell -> cell.edit() != HarmlessEdit.NONE).filter(condition).count();
+    private List<EditedReplay> controls() {
+        return cells.stream().filter(cell -> cell.edit() == HarmlessEdit.NONE).toList();
+    }
+
+    private List<EditedReplay> edited() {
+        return cells.stream().filter(cell -> cell.edit() != HarmlessEdit.NONE).toList();
+    }
+
+    private static boolean meetsGoal(List<EditedReplay> pairs) {
+        long right = pairs.stream().filter(EditedReplay::isRight).count();
+        return 100.0 * right >= REQUIRED_PERCENT * pairs.size() && pairs.stream().noneMatch(EditedReplay::hidesBug);
+    }
+
+    private static String counts(List<EditedReplay> pairs) {
+        return "%d of %d right; %d gave 0 with the bug".formatted(pairs.stream().filter(EditedReplay::isRight).count(),
+                pairs.size(), pairs.stream().filter(EditedReplay::hidesBug).count());
     }
 
     private String cell(String program, HarmlessEdit edit) {
