@@ -64,8 +64,9 @@ is_unfinished() {
 # Checks the timestamps of directories too, to detect deleted files.
 is_stale() {
     ! is_unfinished || return 0
-    [ -f "$last" ] && [ -z "$(find "$jar" -newer "$last")" ] || return 0
-    if [ -f "$built" ]; then reference=$built; else reference=$jar; fi
+    [ -f "$jar" ] && [ -f "$last" ] || return 0
+    # A build without --join renews $built too, so heddle-join.jar keeps the time of its own build.
+    if [ "$last" = "$jar" ] && [ -f "$built" ]; then reference=$built; else reference=$last; fi
     [ -n "$(find "$root/pom.xml" "$root"/*/pom.xml "$root"/*/*/pom.xml "$root"/*/*/*/pom.xml \
         "$root"/*/src/main "$root"/*/*/src/main "$root"/*/*/*/src/main -newer "$reference" 2>/dev/null | head -n 1)" ]
 }
@@ -124,6 +125,8 @@ build() {
         fail 1 "the build failed; its log is $log"
     fi
     rm -f "$built.done"
+    # Maven does not write a jar again if its classes are unchanged.
+    [ "$last" = "$jar" ] || touch -c -r "$built.new" "$last"
     mv "$built.new" "$built"
 }
 
