@@ -79,6 +79,7 @@
     <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>4.7.1</jline.version>
+    <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <swagger.parser.version>2.1.49</swagger.parser.version>
     <!-- The version that swagger-parser needs. -->
     <jackson.version>2.23.1</jackson.version>

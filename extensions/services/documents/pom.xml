@@ -11,7 +11,7 @@
   </parent>
   <artifactId>heddle-documents</artifactId>
   <name>Heddle: YAML and OpenAPI</name>
-  <description>Converts YAML files and OpenAPI documents to JSON, for the command line's init.</description>
+  <description>Reads YAML files and Swagger 2 documents, for the command line's init.</description>
 
   <!-- Provided: they are nested in the jar, so that a user's build does not get them. tools/release lists them too. -->
   <dependencies>
@@ -27,6 +27,12 @@
         <exclusion><groupId>jakarta.xml.bind</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>jakarta.validation</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+      <version>${snakeyaml.engine.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

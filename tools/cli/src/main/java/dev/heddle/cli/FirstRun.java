@@ -108,6 +108,7 @@ final class FirstRun {
                     ? scenario.search().fromServedDocument(
                             report.requests.successes().values().stream().map(SeenReply::body).toList())
                     : scenario.search().corrected(draft, report.requests.replies(), report.requests.successes());
+            scenario.search().takeWarnings().forEach(output::wrappedRemark);
             if (better.text().equals(draft.text())) {
                 return report;
             }

@@ -92,7 +92,7 @@ final class InitCommand extends Subcommand {
         output().detail("found " + main.description());
         status().begins("building the project");
         BuiltModule module = build.build(main.module(), output()::note);
-        FirstScenario scenario = new FirstScenario(main, module);
+        FirstScenario scenario = read(main, module);
         write(scenario);
         List<String> flags = module.jdkOptions();
         Report report = NOT_RUN;
@@ -108,7 +108,7 @@ final class InitCommand extends Subcommand {
     private int withinBuild() throws IOException {
         MainClass main = MainClass.named(compiled, wanted);
         BuiltModule module = new BuiltModule(Path.of(""), compiled, classPath, jvmOptions);
-        FirstScenario scenario = new FirstScenario(main, module);
+        FirstScenario scenario = read(main, module);
         if (!noRun && Files.exists(scenario.file().path())) {
             return runCompiled(scenario, module);
         }
@@ -120,6 +120,12 @@ final class InitCommand extends Subcommand {
             output().detail(nextStep(scenario, NOT_RUN));
         }
         return result(scenario, NOT_RUN, List.of());
+    }
+
+    private FirstScenario read(MainClass main, BuiltModule module) throws IOException {
+        FirstScenario scenario = new FirstScenario(main, module);
+        scenario.search().takeWarnings().forEach(output()::wrappedRemark);
+        return scenario;
     }
 
     private void explainCompilation(FirstScenario scenario, BuiltModule module) {

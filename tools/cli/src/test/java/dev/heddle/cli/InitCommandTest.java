@@ -398,6 +398,16 @@ class InitCommandTest {
     }
 
     @Test
+    @Tag("long")
+    void anUnreadableDocumentIsNamedInEachRun() throws IOException {
+        application("");
+        write("openapi.yaml", "openapi: 4.0.0");
+
+        assertHas(heddle(ExitCode.OK, "init", "--no-run"), "cannot read openapi.yaml: unknown version");
+        assertHas(heddle(ExitCode.OK, "init", "--no-run"), "cannot read openapi.yaml: unknown version");
+    }
+
+    @Test
     void aFailedBuildShowsItsOutput() throws IOException {
         write("build.sbt", "lazy val web = (project in file(\"shop-web\"))");
         write("sbt", "#!/bin/sh\necho $*; exit 1").toFile().setExecutable(true);

@@ -1,14 +1,10 @@
 package dev.heddle.requests;
 
-import dev.heddle.requests.convert.OpenApiDocument;
-import dev.heddle.requests.convert.OpenApiRequests;
-import dev.heddle.requests.convert.PostmanCollection;
 import dev.heddle.requests.convert.RequestFiles;
 import dev.heddle.requests.convert.RouteList;
-import dev.heddle.requests.document.ByteOrderMark;
 import dev.heddle.requests.document.DataTree;
+import dev.heddle.requests.document.DocumentFile;
 import dev.heddle.requests.document.DocumentReader;
-import dev.heddle.requests.document.OversizedDocumentException;
 import dev.heddle.requests.draft.CsrfLinks;
 import dev.heddle.requests.draft.IdLinks;
 import dev.heddle.requests.draft.OwnServer;
@@ -18,34 +14,28 @@ import dev.heddle.requests.draft.RequestDraft.SeenReply;
 import dev.heddle.requests.draft.RequestOrder.Source;
 import dev.heddle.requests.httpfile.HttpFile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The search for a service's requests in its project. */
 public final class RequestSearch {
-    private static final Pattern OPENAPI = Pattern.compile("(?m)(^|\")(openapi|swagger)\"?\\s*:\\s*[\"']?[23]\\.");
-    /** Matches a sign of a Postman file. A collection in the format 1 need not mention Postman. */
-    private static final Pattern POSTMAN = Pattern.compile("postman|\"collectionId\"");
-    private static final Pattern LOCAL = Pattern.compile("(?i)local|dev|default");
     /** The name of IntelliJ's environment whose values apply to all others. */
     private static final String SHARED_ENVIRONMENT = "$shared";
-    private static final long MAX_BYTES = 10_000_000;
 
     private final ModuleFiles module;
-    private final DocumentReader reader;
+    private final ApiDocuments documents;
     private final OwnServer server;
     private final List<String> documentPaths;
     private final Optional<String> csrfHeader;
-    private final List<String> skipped = new ArrayList<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
 
     /** The result of a search. */
     public sealed interface FoundRequests {}
@@ -58,7 +48,7 @@ public final class RequestSearch {
 
     public RequestSearch(ServiceFacts service, DocumentReader reader) throws IOException {
         this.module = service.files();
-        this.reader = reader;
+        documents = new ApiDocuments(module, reader, warnings::add);
         ServiceInterface http = new ServiceInterface(service);
         server = http.server();
         documentPaths = http.documentPaths(server);
@@ -80,7 +70,7 @@ public final class RequestSearch {
     }
 
     private FoundRequests firstSource() throws IOException {
-        List<Path> files = module.namedWithTests(".*\\.(http|rest)");
+        List<Path> files = module.namedWithTests("(?i).*\\.(http|rest)");
         RequestDraft joined = RequestFiles.join(originals(files));
         if (files.size() == 1 && isUsable(files.get(0), joined)) {
             return new UsableFile(module.project().relativize(files.get(0)));
@@ -88,17 +78,19 @@ public final class RequestSearch {
         Source source = files.size() == 1 ? Source.SINGLE_FILE : Source.COLLECTION;
         Optional<RequestDraft> draft = best(List.of(joined)).map(found -> finished(linked(found, source)));
         if (draft.isEmpty()) {
-            draft = best(collections()).map(found -> finished(asData(linked(found, Source.COLLECTION))));
+            draft = best(documents.collections()).map(found -> finished(asData(linked(found, Source.COLLECTION))));
         }
         if (draft.isEmpty()) {
-            draft = best(documents()).map(found -> finished(asData(found)));
+            draft = best(documents.openApiDocuments()).map(found -> finished(asData(found)));
         }
         return new NewFile(draft.orElseGet(() -> routes(documentPaths)));
     }
 
-    /** Returns a phrase for each file that could not be used. */
-    public List<String> skipped() {
-        return skipped;
+    /** Returns a message for each file that could not be used, or only in part, since the last call. */
+    public List<String> takeWarnings() {
+        List<String> taken = List.copyOf(warnings);
+        warnings.clear();
+        return taken;
     }
 
     /** Returns the prefix of all of the service's paths, or an empty string. */
@@ -112,18 +104,8 @@ public final class RequestSearch {
      * @param bodies the bodies of the successful replies to the draft that asks for the document
      */
     public RequestDraft fromServedDocument(List<String> bodies) throws IOException {
-        for (String body : bodies.stream().filter(OPENAPI.asPredicate()).toList()) {
-            try {
-                RequestDraft draft = OpenApiRequests.convert("the OpenAPI document that the service serves",
-                        OpenApiDocument.parse(body, reader));
-                if (!draft.active().isEmpty()) {
-                    return finished(asData(server.localize(draft)));
-                }
-            } catch (IllegalArgumentException | StackOverflowError invalid) {
-                // Another path may have a valid document, and the routes remain.
-            }
-        }
-        return routes(List.of());
+        return documents.served(bodies).stream().findFirst().map(draft -> finished(asData(server.localize(draft))))
+                .orElseGet(() -> routes(List.of()));
     }
 
     /**
@@ -142,8 +124,8 @@ public final class RequestSearch {
         return !documentPaths.isEmpty() && draft.equals(routes(documentPaths));
     }
 
-    private RequestDraft routes(List<String> documents) {
-        return RouteList.of(server.routes(), documents).completed(server.baseUrl());
+    private RequestDraft routes(List<String> paths) {
+        return RouteList.of(server.routes().all(), paths).completed(server.baseUrl());
     }
 
     private static Localized linked(Localized localized, Source source) {
@@ -163,14 +145,14 @@ public final class RequestSearch {
     private Optional<Localized> best(List<RequestDraft> drafts) {
         List<Localized> candidates = new ArrayList<>();
         // A service with generated controllers may declare a few reads of its own, such as a redirect.
-        boolean knowsRoutes = server.routes().stream().anyMatch(route -> route.method().equals("POST"));
+        boolean knowsRoutes = server.routes().all().stream().anyMatch(route -> route.method().equals("POST"));
         for (RequestDraft draft : drafts) {
             if (draft.active().isEmpty()) {
                 continue;
             }
             Localized localized = server.localize(draft);
             if (knowsRoutes && localized.routed() == 0) {
-                skipped.add(draft.origin() + ", but no route for any of its requests");
+                warnings.add("skipped " + draft.origin() + ": the service has no route for any of its requests");
             } else {
                 candidates.add(localized);
             }
@@ -191,29 +173,22 @@ public final class RequestSearch {
     }
 
     private List<RequestFiles.Original> originals(List<Path> files) throws IOException {
+        List<Path> environments = files.isEmpty() ? List.of() : module.namedWithTests("http-client\\.env\\.json");
         List<RequestFiles.Original> originals = new ArrayList<>();
-        for (Path file : files) {
-            originals.add(new RequestFiles.Original(name(file), read(file), environment(file),
-                    neighbor -> neighbor(file, neighbor)));
+        for (Path path : files) {
+            DocumentFile file = document(path);
+            read(file).ifPresent(text -> originals.add(new RequestFiles.Original(name(path), text,
+                    environment(file, environments), neighbor -> file.sibling(neighbor).flatMap(this::read))));
         }
         return originals;
     }
 
-    private Optional<String> neighbor(Path file, String name) {
-        try {
-            return Optional.of(file.resolveSibling(name)).filter(module.boundary()::hasFile).map(this::read);
-        } catch (InvalidPathException invalid) {
-            return Optional.empty();
-        }
-    }
-
     /** Returns the values of IntelliJ's local environment. The private file is never read, as its values are secret. */
-    private Map<String, String> environment(Path requestFile) throws IOException {
-        List<Path> files = new ArrayList<>(List.of(requestFile.resolveSibling("http-client.env.json")));
-        files.addAll(module.namedWithTests("http-client\\.env\\.json"));
+    private Map<String, String> environment(DocumentFile requestFile, List<Path> others) {
         Map<String, String> values = new LinkedHashMap<>();
-        for (Path file : files) {
-            Map<String, DataTree> environments = DataTree.ofBody(read(file)).members();
+        for (DocumentFile file : Stream.concat(requestFile.sibling("http-client.env.json").stream(),
+                others.stream().map(this::document)).toList()) {
+            Map<String, DataTree> environments = environmentsIn(file);
             DataTree shared = environments.getOrDefault(SHARED_ENVIRONMENT, DataTree.MISSING);
             for (DataTree environment : List.of(localAmong(environments), shared)) {
                 environment.members().forEach((key, value) -> values.putIfAbsent(key, value.text()));
@@ -226,7 +201,7 @@ public final class RequestSearch {
     /** Returns IntelliJ's only environment, or else the first one whose name suggests the author's machine. */
     private static DataTree localAmong(Map<String, DataTree> environments) {
         for (String name : environments.keySet()) {
-            boolean isLocal = environments.size() == 1 || LOCAL.matcher(name).find();
+            boolean isLocal = environments.size() == 1 || ApiDocuments.isLocal(name);
             if (isLocal && !name.equals(SHARED_ENVIRONMENT)) {
                 return environments.get(name);
             }
@@ -234,58 +209,29 @@ public final class RequestSearch {
         return DataTree.MISSING;
     }
 
-    private static boolean isLocalPostmanEnvironment(DataTree document) {
-        if (!document.get("values").isList()) {
-            return false;
+    private Map<String, DataTree> environmentsIn(DocumentFile file) {
+        try {
+            return read(file).map(DataTree::ofJsonFile).orElse(DataTree.MISSING).members();
+        } catch (IllegalArgumentException e) {
+            warnings.add("cannot read " + file.name() + ": " + e.getMessage());
+            return Map.of();
         }
-        return LOCAL.matcher(document.get("name").text()).find() || document.toString().contains("localhost");
     }
 
-    private List<RequestDraft> collections() throws IOException {
-        Map<Path, DataTree> documents = new LinkedHashMap<>();
-        for (Path file : module.ofWholeProject().namedWithTests(".*\\.(json|postman_\\w+)")) {
-            String text = read(file);
-            if (POSTMAN.matcher(name(file)).find() || POSTMAN.matcher(text).find()) {
-                documents.put(file, DataTree.ofBody(text));
-            }
-            if (name(file).contains("postman_collection") && !PostmanCollection.isCollection(documents.get(file))) {
-                skipped.add(name(file) + ", but cannot read it as a Postman collection; export it in the format 2.1");
-            }
-        }
-        DataTree environment = documents.values().stream().filter(RequestSearch::isLocalPostmanEnvironment).findFirst()
-                .orElse(DataTree.MISSING);
-        return documents.entrySet().stream().filter(file -> PostmanCollection.isCollection(file.getValue()))
-                .map(file -> PostmanCollection.convert(name(file.getKey()), file.getValue(), environment)).toList();
-    }
-
-    private List<RequestDraft> documents() throws IOException {
-        List<RequestDraft> drafts = new ArrayList<>();
-        for (Path file : module.ofWholeProject().namedWithTests(".*\\.(json|ya?ml)")) {
-            if (!OPENAPI.matcher(read(file)).find()) {
-                continue;
-            }
-            String origin = "the OpenAPI document " + name(file);
-            try {
-                drafts.add(OpenApiRequests.convert(origin, OpenApiDocument.read(file, module.boundary(), reader)));
-            } catch (OversizedDocumentException e) {
-                throw new OversizedSourceException("cannot read " + origin + ": " + e.getMessage(), e);
-            } catch (IllegalArgumentException e) {
-                skipped.add(origin + ", but cannot read it: " + e.getMessage());
-            }
-        }
-        return drafts;
+    private DocumentFile document(Path file) {
+        return new DocumentFile(file, module.boundary());
     }
 
     private String name(Path file) {
         return module.project().relativize(file).toString();
     }
 
-    private String read(Path file) {
+    private Optional<String> read(DocumentFile file) {
         try {
-            boolean isTooLarge = Files.isRegularFile(file) && Files.size(file) > MAX_BYTES;
-            return isTooLarge ? "" : ByteOrderMark.strip(module.read(file)).replace("\r\n", "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return Optional.of(file.text());
+        } catch (IllegalArgumentException e) {
+            warnings.add("cannot read " + e.getMessage());
+            return Optional.empty();
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.heddle.requests;
 
 import dev.heddle.requests.draft.OwnServer;
+import dev.heddle.requests.draft.RouteIndex;
 import dev.heddle.requests.route.HttpRoute;
 import dev.heddle.requests.route.SourceRoutes;
 import java.io.IOException;
@@ -51,7 +52,7 @@ record ServiceInterface(ServiceFacts service) {
             // A request for a port on which nothing listens could reach the other server.
             port = port.or(this::defaultPort);
         }
-        return new OwnServer(port, defaultPort(), prefix, routes);
+        return new OwnServer(port, defaultPort(), prefix, new RouteIndex(routes));
     }
 
     /** Returns the paths at which the running service may serve an OpenAPI document. */
@@ -60,7 +61,7 @@ record ServiceInterface(ServiceFacts service) {
                 service.setting("springdoc\\.api-docs\\.path|quarkus\\.smallrye-openapi\\.path").stream();
         Stream<String> usual = DOCUMENT_PATHS.stream().filter(library -> service.uses(library.getKey()))
                 .flatMap(library -> library.getValue().stream());
-        Stream<String> routed = server.routes().stream().filter(HttpRoute::isComplete).map(HttpRoute::target)
+        Stream<String> routed = server.routes().all().stream().filter(HttpRoute::isComplete).map(HttpRoute::target)
                 .filter(path -> path.matches("(?i).*/((openapi|swagger)\\.(json|ya?ml)|openapi|api-docs)"));
         return Stream.concat(Stream.concat(configured, usual).map(server.contextPath()::concat), routed).distinct()
                 .toList();

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** A service with files and libraries, but without a configuration. */
 record FakeService(ModuleFiles files, List<String> libraries) implements ServiceFacts {
-    private static final DocumentReader READER = new DocumentReader(BundledJars::inResources);
+    static final DocumentReader READER = new DocumentReader(BundledJars::inResources);
 
     static RequestSearch search(Path project, String... libraries) throws IOException {
         return new RequestSearch(new FakeService(new ModuleFiles(project, Path.of("")), List.of(libraries)), READER);

@@ -120,7 +120,8 @@ class HostileInputsTest {
                 .replace("SELF", "{$ref: '#/components/schemas/A'}"));
         RequestSearch search = FakeService.search(project);
         search.find();
-        assertTrue(search.skipped().get(0).contains("too much data"), search.skipped().toString());
+        List<String> warnings = search.takeWarnings();
+        assertTrue(warnings.get(0).contains("too much data"), warnings.toString());
     }
 
     private String draft() throws IOException {

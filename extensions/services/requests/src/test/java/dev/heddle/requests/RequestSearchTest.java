@@ -192,7 +192,7 @@ class RequestSearchTest {
         write("notes.postman_collection", "{\"requests\": [");
         RequestSearch search = search(project);
         search.find();
-        assertHas(search.skipped().toString(), "notes.postman_collection, but cannot read it");
+        assertHas(search.takeWarnings().toString(), "cannot read notes.postman_collection: malformed JSON at line 1");
     }
 
     @Test

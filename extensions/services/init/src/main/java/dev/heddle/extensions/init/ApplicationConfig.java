@@ -58,6 +58,10 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
                             setting.getValue().unwrapped().toString()));
         } catch (ConfigException e) {
             throw new UsageException("cannot read the application's configuration: " + e.getMessage(), e);
+        } catch (StackOverflowError e) {
+            // The library has no limit of its own, and parses and resolves by recursion.
+            throw new UsageException(
+                    "cannot read the application's configuration: its HOCON is nested too deeply; flatten it", e);
         }
         return config;
     }

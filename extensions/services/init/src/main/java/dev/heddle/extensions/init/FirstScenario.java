@@ -85,7 +85,6 @@ public final class FirstScenario {
         addNodes(service.module.systemProperties());
         search = new RequestSearch(service, Documents.READER);
         requests = keptRequests(findRequests(search));
-        findings.addAll(search.skipped());
         if (!search.contextPath().isEmpty()) {
             findings.add("the context path " + search.contextPath());
         }

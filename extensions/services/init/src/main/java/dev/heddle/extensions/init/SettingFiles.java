@@ -1,6 +1,9 @@
 package dev.heddle.extensions.init;
 
+import dev.heddle.harness.support.file.InputText;
+import dev.heddle.harness.support.file.InputTextException;
 import dev.heddle.requests.document.DataTree;
+import dev.heddle.requests.document.DocumentFile;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,7 +63,7 @@ final class SettingFiles {
                     String name = directory + baseName + extension;
                     try (InputStream in = loader.getResourceAsStream(name)) {
                         if (in != null) {
-                            documents.addAll(parse(name, new String(in.readAllBytes(), StandardCharsets.UTF_8)));
+                            documents.addAll(parse(name, in));
                         }
                     }
                 }
@@ -69,22 +72,27 @@ final class SettingFiles {
         return documents;
     }
 
-    private static List<Map<String, String>> parse(String name, String text) throws IOException {
+    private static List<Map<String, String>> parse(String name, InputStream in) throws IOException {
         List<Map<String, String>> documents = new ArrayList<>();
         try {
-            List<DataTree> trees = name.endsWith(".properties") ? properties(text) : Documents.READER.yaml(text);
+            List<DataTree> trees = name.endsWith(".properties") ? properties(in)
+                    : Documents.READER.yaml(InputText.read(in, name, DocumentFile.MAX_MEBIBYTES));
             for (DataTree tree : trees) {
                 Map<String, String> values = new TreeMap<>();
                 tree.members().forEach((key, value) -> flatten(key, value, values));
                 documents.add(values);
             }
+        } catch (InputTextException e) {
+            throw new UsageException("cannot read the application's configuration: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
             throw new UsageException("cannot read the application's configuration: " + name + ": " + e.getMessage(), e);
         }
         return documents;
     }
 
-    private static List<DataTree> properties(String text) throws IOException {
+    private static List<DataTree> properties(InputStream in) throws IOException {
+        // Spring reads this format as ISO 8859-1 and Quarkus as UTF-8, so no byte is a reason to refuse the file.
+        String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
         List<DataTree> documents = new ArrayList<>();
         for (String document : text.split("(?m)^[#!]---\\h*$")) {
             Properties properties = new Properties();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,6 +64,23 @@ class HostileConfigurationTest {
             assertIsTooLarge(assertThrows(UsageException.class, () -> new FirstScenario(main, module())));
             assertIsTooLarge(assertThrows(UsageException.class, () -> inspection("spring-boot-3.5.0.jar")));
         }
+    }
+
+    @Test
+    void deeplyNestedHoconIsBadInput() throws IOException {
+        write("application.conf", "a {".repeat(20_000) + "}".repeat(20_000));
+        String message = assertThrows(UsageException.class, this::inspection).getMessage();
+        assertTrue(message.contains("nested too deeply"), message);
+    }
+
+    @Test
+    void yamlSettingsAreDecodedLikeAnyOtherFile() throws IOException {
+        Files.writeString(project.resolve("application.yaml"), "\ncity: Köln", StandardCharsets.UTF_16);
+        assertEquals(Map.of("city", "Köln"), inspection("spring-boot-3.5.0.jar").config.values());
+
+        Files.writeString(project.resolve("application.yaml"), "\ncity: Köln", StandardCharsets.ISO_8859_1);
+        String message = assertThrows(UsageException.class, () -> inspection("spring-boot-3.5.0.jar")).getMessage();
+        assertTrue(message.contains("application.yaml:2: the byte 0xf6"), message);
     }
 
     private static void assertIsTooLarge(UsageException error) {

@@ -7,6 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,8 +22,8 @@ record BodySample(OpenApiDocument document, Variables variables, int variant) {
     private static final int MAX_DEPTH = 5;
     /** The depth at which even required members are left out, because a schema may require itself. */
     private static final int MAX_REQUIRED_DEPTH = 10;
-    private static final String SET_BY_SERVER = "(?i)_?id|_links|version|(last_?)?(created|updated|modified)_?"
-            + "(at|on|by|date|time)?";
+    private static final Pattern SET_BY_SERVER =
+            Pattern.compile("(?i)_?id|_links|version|(last_?)?(created|updated|modified)_?(at|on|by|date|time)?");
 
     /** The values that come from other requests. */
     interface Variables {
@@ -30,17 +33,29 @@ record BodySample(OpenApiDocument document, Variables variables, int variant) {
 
     /** Returns a body for a media type. */
     Object of(DataTree mediaType) {
-        DataTree named = mediaType.get("examples").members().values().stream().findFirst().orElse(DataTree.MISSING);
-        DataTree example = mediaType.get("example").or(document.follow(named).get("value"));
+        DataTree example = exampleOf(mediaType);
         // Annotations can hold an example only as a string.
         DataTree parsed = DataTree.ofBody(example.text()).or(example);
         return value("", mediaType.get("schema"), parsed, List.of());
     }
 
+    /** Returns a value for a parameter, which has either a schema or a media type. */
+    Object ofParameter(String name, DataTree parameter) {
+        DataTree described = parameter.get("content").members().values().stream().findFirst().map(document::follow)
+                .orElse(parameter);
+        return value(name, described.get("schema"), exampleOf(parameter).or(exampleOf(described)), List.of());
+    }
+
+    private DataTree exampleOf(DataTree owner) {
+        DataTree named = owner.get("examples").members().values().stream().findFirst().map(document::follow)
+                .orElse(DataTree.MISSING);
+        return owner.get("example").or(named.get("dataValue")).or(named.get("value")).or(named.get("serializedValue"));
+    }
+
     /** @param parents the schemas of the objects around the value */
-    Object value(String name, DataTree declared, DataTree givenExample, List<DataTree> parents) {
+    private Object value(String name, DataTree declared, DataTree givenExample, List<DataTree> parents) {
         DataTree schema = document.schema(declared);
-        DataTree example = givenExample.or(ScalarSamples.suggested(schema));
+        DataTree example = givenExample.or(ScalarSamples.suggested(declared)).or(ScalarSamples.suggested(schema));
         document.budget().spend(name + example.text());
         if (schema.has("items") || example.isList()) {
             return list(name, schema, example, parents);
@@ -53,8 +68,7 @@ record BodySample(OpenApiDocument document, Variables variables, int variant) {
             return typed(variable.get(), schema, example);
         }
         if (example.exists() && isUsable(example.content().orElseThrow(), name, schema)) {
-            Object given = example.content().orElseThrow();
-            return given instanceof String text ? new BodyText.DocumentText(text) : given;
+            return ScalarSamples.ofExample(example, schema);
         }
         Object sample = ScalarSamples.of(name, schema, variant);
         document.budget().spend(sample.toString());
@@ -62,7 +76,7 @@ record BodySample(OpenApiDocument document, Variables variables, int variant) {
     }
 
     private boolean isUsable(Object example, String name, DataTree schema) {
-        if (example.equals("")) {
+        if (example.equals("") || (example instanceof Double number && !Double.isFinite(number))) {
             return false;
         }
         boolean mustDiffer = variant != 0 && example instanceof String && isFreeText(name, schema);
@@ -81,19 +95,33 @@ record BodySample(OpenApiDocument document, Variables variables, int variant) {
     }
 
     private Object list(String name, DataTree schema, DataTree example, List<DataTree> parents) {
-        if (isRecursive(document.schema(schema.get("items")), parents)) {
+        DataTree items = document.schema(schema.get("items"));
+        if (isRecursive(items, parents)) {
             return List.of();
         }
-        int least = schema.get("minItems").content().map(count -> ((Number) count).intValue()).orElse(1);
-        return Stream.generate(() -> member(name, schema.get("items"), example.firstItem(), parents))
-                .limit(Math.max(1, least)).toList();
+        // A list may have itself as its items.
+        List<DataTree> inner = items.has("items") ? with(parents, schema) : parents;
+        if (inner.size() > MAX_REQUIRED_DEPTH && items.has("items") && !example.firstItem().exists()) {
+            return List.of();
+        }
+        List<Object> list = new ArrayList<>(List.of(member(name, schema.get("items"), example.firstItem(), inner)));
+        // The items of an example would all get the same id, as another request creates only one thing.
+        int given = list.toString().contains("{{") ? 1 : example.items().size();
+        int count = Math.max(given, ScalarSamples.count(schema.get("minItems")).orElse(1));
+        while (list.size() < count) {
+            list.add(member(name, schema.get("items"), example.item(list.size()).or(example.firstItem()), inner));
+        }
+        return list;
+    }
+
+    private static List<DataTree> with(List<DataTree> parents, DataTree schema) {
+        return Stream.concat(parents.stream(), Stream.of(schema)).toList();
     }
 
     private Object object(DataTree schema, DataTree example, List<DataTree> parents) {
-        List<DataTree> inner = new ArrayList<>(parents);
-        inner.add(schema);
+        List<DataTree> inner = with(parents, schema);
         Map<String, Object> members = new LinkedHashMap<>();
-        List<String> required = schema.get("required").items().stream().map(DataTree::text).toList();
+        Set<String> required = schema.get("required").items().stream().map(DataTree::text).collect(Collectors.toSet());
         Map<String, DataTree> declared = new LinkedHashMap<>(schema.get("properties").members());
         example.members().keySet().forEach(name -> declared.putIfAbsent(name, DataTree.MISSING));
         declared.forEach((name, member) -> {
@@ -113,8 +141,7 @@ record BodySample(OpenApiDocument document, Variables variables, int variant) {
     private Object member(String name, DataTree declared, DataTree example, List<DataTree> parents) {
         DataTree schema = document.schema(declared);
         DataTree id = schema.get("properties").get("id");
-        boolean isEnvelope = parents.size() == 1 && parents.get(0).get("properties").members().size() == 1;
-        if (!id.exists() || isEnvelope) {
+        if (!id.exists() || isEnvelope(parents)) {
             return value(name, declared, example, parents);
         }
         Optional<String> variable = Nouns.ofName(name).flatMap(noun -> variables.ofMember(noun + "Id", false));
@@ -126,14 +153,18 @@ record BodySample(OpenApiDocument document, Variables variables, int variant) {
         schema.get("required").items().stream().map(DataTree::text).filter(key -> !key.equals("id"))
                 .filter(key -> !document.schema(schema.get("properties").get(key)).has("properties"))
                 .forEach(key -> reference.put(key, value(key, schema.get("properties").get(key), example.get(key),
-                        List.of(schema, schema))));
+                        with(with(parents, schema), schema))));
         return reference;
+    }
+
+    private static boolean isEnvelope(List<DataTree> parents) {
+        return parents.size() == 1 && parents.get(0).get("properties").size() == 1;
     }
 
     /** Returns true if an optional member is more likely to be needed than to get the request refused. */
     private boolean isUseful(String name, DataTree declared, List<DataTree> parents) {
         DataTree schema = document.schema(declared);
-        if (name.matches(SET_BY_SERVER)) {
+        if (SET_BY_SERVER.matcher(name).matches()) {
             return name.equals("id") && parents.size() == 1 && variables.ofMember(name, true).isPresent();
         }
         if (name.matches("(?i)parent.*") || schema.get("deprecated").isTrue() || isRecursive(schema, parents)) {

@@ -3,11 +3,15 @@ package dev.heddle.requests.convert;
 import dev.heddle.requests.draft.Placeholders;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes a body as JSON for people to edit. A value stays on one line if it is short. */
 final class BodyText {
     private static final int LINE_LENGTH = 100;
+    /** Matches a control character, a line break, or a control of bidirectional text. */
+    private static final Pattern INVISIBLE =
+            Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]");
 
     /** Text that stands for itself, such as a variable in place of a number. */
     record Unquoted(String text) {
@@ -48,7 +52,8 @@ final class BodyText {
 
     private static String quoted(String text) {
         String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
-        return '"' + escaped.replaceAll("\\p{Cntrl}", " ") + '"';
+        return '"' + INVISIBLE.matcher(escaped).replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)))
+                + '"';
     }
 
     private static String enclosed(String open, List<String> parts, String close) {

@@ -1,27 +1,48 @@
 package dev.heddle.requests.convert;
 
-import dev.heddle.harness.support.file.ProjectDirectory;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.heddle.requests.document.DataTree;
+import dev.heddle.requests.document.DocumentFile;
 import dev.heddle.requests.document.DocumentReader;
 import dev.heddle.requests.draft.UrlPath;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.net.URLDecoder;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** An OpenAPI 3 document. Its references to itself are followed on demand, as schemas may be recursive. */
 public final class OpenApiDocument {
-    private static final List<String> METHODS = List.of("post", "get", "put", "patch", "delete");
-    private static final int MAX_REFERENCES = 10;
+    private static final List<String> METHODS = List.of("post", "get", "query", "put", "patch", "delete");
+    private static final List<Pattern> MEDIA_TYPES = Stream
+            .of("application/json.*", ".*json.*|\\*/\\*", ".*urlencoded.*", "(?s).*").map(Pattern::compile).toList();
+    private static final Pattern INDEX = Pattern.compile("\\d{1,9}");
+    private static final Pattern ESCAPES = Pattern.compile("(%\\p{XDigit}{2})++");
+    /** The longest chain of references to references. */
+    private static final int MAX_REFERENCES = 100;
+    /** The depth to which the parts and alternatives of a schema are merged. */
+    private static final int MAX_MERGE_DEPTH = 10;
     private static final int OUTLINE_DEPTH = 3;
 
     private final DataTree root;
     private final ExpansionBudget budget = new ExpansionBudget();
+    private final Set<String> brokenReferences = new LinkedHashSet<>();
+    private final List<ApiOperation> operations = new ArrayList<>();
+    /** The values that references name, so far. */
+    private final Map<String, DataTree> targets = new HashMap<>();
+    /** The merged schemas so far, by the identity of their content in the document. */
+    private final Map<Object, DataTree> schemas = new IdentityHashMap<>();
 
     /** @param parameters the parameters of the operation and of its path, with their references followed */
     record ApiOperation(String method, String template, DataTree details, List<DataTree> parameters) {
@@ -44,26 +65,48 @@ public final class OpenApiDocument {
         }
     }
 
-    /** @param inlined a document without references to others, which the parser must never see */
-    private OpenApiDocument(DataTree inlined, DocumentReader reader) throws IOException {
-        String text = inlined.toJson();
-        root = reader.openApi(text);
-        budget.allowFor(text);
-    }
-
-    /** @throws IllegalArgumentException if the text is not a Swagger 2 or OpenAPI 3 document */
-    public static OpenApiDocument parse(String text, DocumentReader reader) throws IOException {
-        return new OpenApiDocument(ReferencedFiles.none(reader).inlined(text), reader);
-    }
-
     /**
      * Reads a document, with the parts that it keeps in other files of a project.
      *
-     * @throws IllegalArgumentException if the file is not a Swagger 2 or OpenAPI 3 document
+     * @param document the parsed text
+     * @param file the file that has the text, if there is one
+     * @throws IllegalArgumentException if the text is not a Swagger 2 or OpenAPI 3 document
      */
-    public static OpenApiDocument read(Path file, ProjectDirectory project, DocumentReader reader) throws IOException {
-        ReferencedFiles files = new ReferencedFiles(file.toRealPath(), project::hasFile, reader);
-        return new OpenApiDocument(files.inlined(project.read(file)), reader);
+    public OpenApiDocument(String text, DataTree document, Optional<DocumentFile> file, DocumentReader reader)
+            throws IOException {
+        boolean isSwagger = isSwagger(document);
+        budget.allowFor(text);
+        ReferencedFiles files = new ReferencedFiles(file, reader, budget);
+        DataTree bundled = files.bundled(document);
+        brokenReferences.addAll(files.broken());
+        root = isSwagger ? reader.upgraded(bundled) : bundled;
+        follow(root.get("paths")).members().forEach((template, pathItem) -> addOperations(template, follow(pathItem)));
+    }
+
+    /** Returns the version that a document declares, or an empty string. */
+    public static String versionOf(DataTree document) {
+        return Stream.of("openapi", "swagger", "swaggerVersion").map(key -> document.get(key).text().strip())
+                .filter(version -> !version.isEmpty()).findFirst().orElse("");
+    }
+
+    private static boolean isSwagger(DataTree document) {
+        String version = versionOf(document);
+        if (version.isEmpty()) {
+            throw new IllegalArgumentException("it has no version; add a member such as 'openapi: 3.1.0'");
+        }
+        if (document.has("swagger") && version.matches("2(\\.0){0,2}")) {
+            return true;
+        }
+        if (document.has("openapi") && version.matches("3(\\.[0-2]([.-].*)?)?")) {
+            return false;
+        }
+        throw new IllegalArgumentException(
+                "unknown version '%.20s'; convert it to Swagger 2.0 or OpenAPI 3.0 to 3.2".formatted(version));
+    }
+
+    /** Returns the references that could not be followed so far. */
+    public Set<String> brokenReferences() {
+        return brokenReferences;
     }
 
     DataTree root() {
@@ -75,19 +118,20 @@ public final class OpenApiDocument {
     }
 
     List<ApiOperation> operations() {
-        List<ApiOperation> operations = new ArrayList<>();
-        for (Map.Entry<String, DataTree> path : root.get("paths").members().entrySet()) {
-            for (String method : METHODS) {
-                if (path.getValue().has(method)) {
-                    operations.add(operation(method, path.getKey(), path.getValue()));
-                }
-            }
-        }
         return operations;
     }
 
+    private void addOperations(String template, DataTree pathItem) {
+        UrlPath.of(template).checkLength();
+        for (String method : METHODS) {
+            if (pathItem.has(method) && !template.startsWith("x-")) {
+                operations.add(operation(method, template, pathItem));
+            }
+        }
+    }
+
     private ApiOperation operation(String method, String template, DataTree pathItem) {
-        DataTree details = pathItem.get(method);
+        DataTree details = follow(pathItem.get(method));
         // An operation's parameter overrides its path's parameter with the same place and name.
         Map<String, DataTree> parameters = new LinkedHashMap<>();
         for (DataTree owner : List.of(pathItem, details)) {
@@ -113,25 +157,33 @@ public final class OpenApiDocument {
     /** Returns the value that a reference names, or the value itself if it is no reference. */
     DataTree follow(DataTree value) {
         DataTree target = value;
-        for (int i = 0; i < MAX_REFERENCES && target.has("$ref"); i++) {
-            String reference = target.get("$ref").text();
-            target = reference.startsWith("#") ? at(root, reference) : DataTree.MISSING;
+        for (int i = 0; i < MAX_REFERENCES && target.get("$ref").isScalar(); i++) {
+            target = targets.computeIfAbsent(target.get("$ref").text(), pointer -> at(root, pointer));
+        }
+        if (value.exists() && (!target.exists() || target.get("$ref").isScalar())) {
+            brokenReferences.add(value.get("$ref").text());
+            return DataTree.MISSING;
         }
         return target;
     }
 
-    /** Returns the value at a JSON pointer such as {@code #/components/schemas/Pet}. */
+    /** Returns the value at a JSON pointer in the fragment of a URL, such as {@code #/components/schemas/Pet}. */
     static DataTree at(DataTree document, String pointer) {
         DataTree value = document;
-        for (String key : UrlPath.of(pointer.replaceFirst("^#", "")).segments()) {
-            value = value.get(key.replace("~1", "/").replace("~0", "~"));
+        for (String segment : UrlPath.of(pointer.replaceFirst("^#", "")).segments()) {
+            String key = ESCAPES.matcher(segment)
+                    .replaceAll(found -> Matcher.quoteReplacement(URLDecoder.decode(found.group(), UTF_8)))
+                    .replace("~1", "/").replace("~0", "~");
+            value = value.isList() && INDEX.matcher(key).matches() ? value.item(Integer.parseInt(key)) : value.get(key);
         }
         return value;
     }
 
     /** Returns a schema that is merged with its {@code allOf} parts, and with the first of its alternatives. */
     DataTree schema(DataTree declared) {
-        return schema(declared, 0);
+        budget.spend("");
+        DataTree schema = follow(declared);
+        return schemas.computeIfAbsent(schema.content().orElse(null), _ -> schema(schema, 0));
     }
 
     private DataTree schema(DataTree declared, int depth) {
@@ -141,7 +193,7 @@ public final class OpenApiDocument {
         schema.get("oneOf").or(schema.get("anyOf")).items().stream()
                 .filter(alternative -> !alternative.get("type").text().equals("null")).findFirst()
                 .ifPresent(parts::add);
-        if (parts.isEmpty() || depth == MAX_REFERENCES) {
+        if (parts.isEmpty() || depth == MAX_MERGE_DEPTH) {
             return schema;
         }
         return merge(parts.stream().map(part -> schema(part, depth + 1)).toList(), schema);
@@ -175,9 +227,8 @@ public final class OpenApiDocument {
     /** Returns the media type of an operation's body that is easiest to write, if it has a body. */
     Optional<Map.Entry<String, DataTree>> body(ApiOperation operation) {
         Map<String, DataTree> types = follow(operation.details.get("requestBody")).get("content").members();
-        return Stream.of("application/json.*", ".*json.*|\\*/\\*", ".*urlencoded.*", ".*")
-                .flatMap(pattern -> types.entrySet().stream().filter(type -> type.getKey().matches(pattern)))
-                .findFirst();
+        return MEDIA_TYPES.stream().flatMap(pattern -> types.keySet().stream().filter(pattern.asMatchPredicate()))
+                .findFirst().map(type -> Map.entry(type, follow(types.get(type))));
     }
 
     /** Returns the description of an operation's successful reply. */
@@ -189,7 +240,7 @@ public final class OpenApiDocument {
 
     /** Returns an object with the members that a body's schema declares, to some depth. */
     DataTree outline(DataTree mediaType) {
-        return DataTree.of(outline(mediaType.get("schema"), OUTLINE_DEPTH));
+        return DataTree.of(outline(follow(mediaType).get("schema"), OUTLINE_DEPTH));
     }
 
     private Object outline(DataTree declared, int depth) {

@@ -18,11 +18,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Writes a request for each operation of a document. A request that needs an id first writes the request that creates
@@ -31,6 +31,8 @@ import java.util.stream.IntStream;
 public final class OpenApiRequests {
     /** The variant of the values in an edit, which differ from those of the first two things of a kind. */
     private static final int EDITED = 2;
+    /** The longest chain of requests that wait for each other's ids. The last one gets a sample id, as in a cycle. */
+    private static final int MAX_WAITING = 50;
     private static final Pattern PARAMETER = Pattern.compile("\\{([^{}]+)}");
     /** An order needs a filled cart, and a transfer needs money, although no id shows it. */
     private static final String FILLS_A_THING = "(?i).*(cart|basket|deposit|top-?up).*";
@@ -45,6 +47,8 @@ public final class OpenApiRequests {
     private final Map<Call, DraftRequest> written = new LinkedHashMap<>();
     private final Set<Call> started = new HashSet<>();
     private final Map<Call, Map<String, ReplyCapture>> captures = new HashMap<>();
+    /** The phases so far, by the key of their operation. */
+    private final Map<String, Phase> phases = new HashMap<>();
 
     /** @param instance 0, or 1 for the second thing that an operation creates, such as a transfer's other account */
     private record Call(String operation, int instance) {}
@@ -61,15 +65,16 @@ public final class OpenApiRequests {
 
     public static RequestDraft convert(String origin, OpenApiDocument document) {
         OpenApiRequests converter = new OpenApiRequests(document);
-        List<ApiOperation> operations = new ArrayList<>(converter.resources.operations());
+        List<ApiOperation> operations = new ArrayList<>(document.operations());
         operations.sort(Comparator.comparing(converter::phase));
         for (ApiOperation operation : operations) {
             if (converter.phase(operation).compareTo(Phase.DELETE) < 0) {
                 converter.writeAfterParents(operation, 0);
             }
         }
+        Map<Call, Integer> positions = positionsOf(converter.written.keySet().stream());
         operations.sort(Comparator.comparing(converter::phase)
-                .thenComparing(converter::creationIndex, Comparator.reverseOrder())
+                .thenComparing(operation -> converter.creationIndex(operation, positions), Comparator.reverseOrder())
                 .thenComparingInt(operation -> -operation.path().size()));
         operations.forEach(converter::writeForEachThing);
         List<DraftRequest> requests = new ArrayList<>();
@@ -85,19 +90,30 @@ public final class OpenApiRequests {
 
     /** Returns the replies that, as the document says, have no body but a location, by the index of their request. */
     private Map<Integer, SeenReply> repliesWithOnlyLocation() {
-        List<Call> active = written.keySet().stream().filter(call -> written.get(call).isActive()).toList();
+        Map<Call, Integer> active = positionsOf(written.keySet().stream().filter(call -> written.get(call).isActive()));
         Map<Integer, SeenReply> replies = new HashMap<>();
-        for (ApiOperation operation : resources.operations()) {
+        for (ApiOperation operation : document.operations()) {
             DataTree reply = document.reply(operation);
             if (reply.get("headers").has("Location") && reply.get("content").members().isEmpty()) {
-                IntStream.range(0, active.size()).filter(index -> active.get(index).operation.equals(operation.key()))
+                Stream.of(0, 1).map(instance -> active.get(new Call(operation.key(), instance)))
+                        .filter(Objects::nonNull)
                         .forEach(index -> replies.put(index, new SeenReply("", Map.of("Location", ""))));
             }
         }
         return replies;
     }
 
+    private static Map<Call, Integer> positionsOf(Stream<Call> calls) {
+        Map<Call, Integer> positions = new HashMap<>();
+        calls.forEach(call -> positions.put(call, positions.size()));
+        return positions;
+    }
+
     private Phase phase(ApiOperation operation) {
+        return phases.computeIfAbsent(operation.key(), _ -> findPhase(operation));
+    }
+
+    private Phase findPhase(ApiOperation operation) {
         if (login.isPart(operation)) {
             return login.login().equals(Optional.of(operation)) ? Phase.LOG_IN : Phase.REGISTER;
         }
@@ -107,7 +123,7 @@ public final class OpenApiRequests {
         if (operation.has("DELETE")) {
             return Phase.DELETE;
         }
-        if (operation.has("GET")) {
+        if (operation.has("GET") || operation.has("QUERY")) {
             return Phase.READ;
         }
         if (operation.path().segments().stream().anyMatch(segment -> segment.matches(ENDS_A_THING))) {
@@ -123,9 +139,9 @@ public final class OpenApiRequests {
     }
 
     /** Returns the position of the request that creates the thing which an operation deletes. */
-    private int creationIndex(ApiOperation deletion) {
+    private int creationIndex(ApiOperation deletion, Map<Call, Integer> positions) {
         return resources.putCreatorAt(deletion.path()).or(() -> resources.creatorFor(deletion.path()))
-                .map(creator -> List.copyOf(written.keySet()).indexOf(new Call(creator.key(), 0)))
+                .map(creator -> positions.getOrDefault(new Call(creator.key(), 0), -1))
                 .orElse(Integer.MAX_VALUE);
     }
 
@@ -156,7 +172,8 @@ public final class OpenApiRequests {
 
     private void write(ApiOperation operation, int instance) {
         Call call = new Call(operation.key(), instance);
-        if (started.add(call)) {
+        int waiting = started.size() - written.size();
+        if (waiting < MAX_WAITING && started.add(call)) {
             written.put(call, new RequestValues(operation, instance).request());
         }
     }
@@ -183,8 +200,8 @@ public final class OpenApiRequests {
     }
 
     private void capture(ApiOperation operation, Call call, String variable, Guess guess, String usual) {
-        captures.computeIfAbsent(call, any -> new LinkedHashMap<>()).putIfAbsent(variable,
-                ReplyCapture.guessed(variable, guess, replyOutline(operation), usual));
+        captures.computeIfAbsent(call, any -> new LinkedHashMap<>()).computeIfAbsent(variable,
+                _ -> ReplyCapture.guessed(variable, guess, replyOutline(operation), usual));
     }
 
     private DataTree replyOutline(ApiOperation operation) {
@@ -216,19 +233,22 @@ public final class OpenApiRequests {
                         Guess.ofToken(), ApiLogin.TOKEN));
             }
             String target = document.basePath() + path() + query();
-            parameters("header").forEach((name, value) -> headers.add(name + ": " + value));
+            for (DataTree parameter : required("header")) {
+                valuesOf(parameter).forEach((name, value) -> headers.add(name + ": " + FormText.plain(value)));
+            }
             String type = "";
             String content = "";
             Optional<Map.Entry<String, DataTree>> body = document.body(operation);
             if (body.isPresent() && !operation.has("GET")) {
                 type = body.get().getKey().replace("*/*", "application/json");
                 headers.add("Content-Type: " + type);
-                content = content(type, sample.of(body.get().getValue()));
+                content = content(type, body.get().getValue());
             }
             String title = operation.details().get("summary").or(operation.details().get("operationId")).text();
             DraftRequest request =
                     DraftRequest.of(title, new DraftMessage(operation.method(), target, headers, content), List.of());
-            if (!type.matches("|.*(json|urlencoded).*|text/plain.*")) {
+            boolean isSequence = !type.isEmpty() && body.orElseThrow().getValue().has("itemSchema");
+            if (isSequence || !type.matches("|.*(json|urlencoded).*|text/plain.*")) {
                 return request.commentedOut("Write a body of this type.");
             }
             if (document.reply(operation).get("content").has("text/event-stream")) {
@@ -238,21 +258,26 @@ public final class OpenApiRequests {
         }
 
         private String query() {
-            String pairs = parameters("query").entrySet().stream()
-                    .map(parameter -> parameter.getKey() + "=" + PostmanCollection.encoded(parameter.getValue()))
-                    .collect(Collectors.joining("&"));
-            return pairs.isEmpty() ? "" : "?" + pairs;
+            FormText query = new FormText();
+            // In OpenAPI 3.2, one parameter in the place "querystring" may describe the whole query.
+            for (DataTree parameter : required("query|querystring")) {
+                valuesOf(parameter).forEach((name, value) -> query.add(name, value, parameter));
+            }
+            return query.text().isEmpty() ? "" : "?" + query.text();
         }
 
-        private String content(String type, Object value) {
+        private String content(String type, DataTree mediaType) {
+            Object value = sample.of(mediaType);
             if (type.contains("json")) {
                 return BodyText.of(value);
             }
-            if (value instanceof Map<?, ?> members) {
-                return members.entrySet().stream().map(member -> member.getKey() + "="
-                        + PostmanCollection.encoded(plain(member.getValue()))).collect(Collectors.joining("&"));
+            if (!(value instanceof Map<?, ?> members)) {
+                return FormText.plain(value);
             }
-            return plain(value);
+            FormText form = new FormText();
+            DataTree encodings = mediaType.get("encoding");
+            members.forEach((name, member) -> form.add(name.toString(), member, encodings.get(name.toString())));
+            return form.text();
         }
 
         private String path() {
@@ -347,11 +372,9 @@ public final class OpenApiRequests {
             if (!isId || resources.isWrittenAt(operation.path().first(parent.size() + 1))) {
                 return Optional.empty();
             }
-            List<ApiOperation> creators = resources.topLevelCreators();
             String wanted = Nouns.ofIdName(name).or(parent::noun).orElse("");
-            return creators.stream()
-                    .filter(creator -> creators.size() == 1 || wanted.matches(resources.noun(creator) + "[A-Z].*"))
-                    .filter(creator -> issuesId(creator, name)).findFirst();
+            return resources.topLevelCreatorsFor(wanted).stream().filter(creator -> issuesId(creator, name))
+                    .findFirst();
         }
 
         /** Returns true if an operation replies with an id, and does not receive the wanted one from the client. */
@@ -365,31 +388,31 @@ public final class OpenApiRequests {
         private String chosen(String name, UrlPath parent, DataTree parameter) {
             String variable = name.matches("id|name|key") ? Nouns.variable(parent.noun().orElse("item"), name)
                     : ScriptCaptures.variableName(name);
-            String value = plain(new BodySample(document, (member, isTopLevel) -> Optional.empty(), 0)
-                    .value(name, parameter.get("schema"), parameter.get("example"), List.of()));
+            String value = FormText.plain(new BodySample(document, (member, isTopLevel) -> Optional.empty(), 0)
+                    .ofParameter(name, parameter));
             variables.putIfAbsent(variable, value.replace(' ', '-'));
             return Placeholders.of(variable);
         }
 
-        /** Returns the values of the required parameters in one place. */
-        private Map<String, String> parameters(String place) {
-            Map<String, String> values = new LinkedHashMap<>();
-            for (DataTree parameter : operation.parameters()) {
-                String name = parameter.get("name").text();
-                boolean isRequired = parameter.get("in").text().equals(place) && parameter.get("required").isTrue();
-                if (!isRequired || name.equalsIgnoreCase("Authorization")) {
-                    continue;
-                }
-                Object value = name.matches("(?i).*(idempotency|request|correlation).?(key|id)") ? "{{$uuid}}"
-                        : sample.value(name, parameter.get("schema"), parameter.get("example"), List.of());
-                if (value instanceof Map<?, ?> members) {
-                    // Spring's Pageable needs no members, and refuses an unknown sort order.
-                    members.forEach((key, member) -> values.put(key.toString(), plain(member)));
-                    values.remove("sort");
-                } else {
-                    values.put(name, plain(value));
-                }
+        /** Returns the required parameters whose place matches a pattern. */
+        private List<DataTree> required(String places) {
+            return operation.parameters().stream()
+                    .filter(parameter -> parameter.get("required").isTrue() && parameter.get("in").text().matches(places))
+                    .filter(parameter -> !parameter.get("name").text().equalsIgnoreCase("Authorization")).toList();
+        }
+
+        /** Returns the value of a parameter by its name, or else the members of its value. */
+        private Map<String, Object> valuesOf(DataTree parameter) {
+            String name = parameter.get("name").text();
+            Object value = name.matches("(?i).*(idempotency|request|correlation).?(key|id)") ? "{{$uuid}}"
+                    : sample.ofParameter(name, parameter);
+            if (!(value instanceof Map<?, ?> members) || parameter.get("style").text().equals("deepObject")) {
+                return Map.of(name, value);
             }
+            Map<String, Object> values = new LinkedHashMap<>();
+            members.forEach((key, member) -> values.put(key.toString(), member));
+            // Spring's Pageable needs no members, and refuses an unknown sort order.
+            values.remove("sort");
             return values;
         }
 
@@ -459,11 +482,5 @@ public final class OpenApiRequests {
     /** Returns the prefix that makes the credentials of a second user unique. */
     private static String instancePrefix(int instance) {
         return "b".repeat(instance);
-    }
-
-    private static String plain(Object value) {
-        return value instanceof List<?> items
-                ? items.stream().map(OpenApiRequests::plain).collect(Collectors.joining(","))
-                : value.toString();
     }
 }

@@ -5,8 +5,6 @@ import dev.heddle.requests.draft.DraftMessage;
 import dev.heddle.requests.draft.DraftRequest;
 import dev.heddle.requests.draft.Placeholders;
 import dev.heddle.requests.draft.RequestDraft;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +19,6 @@ import java.util.stream.Stream;
 /** Converts a Postman collection in the format 1, 2.0 or 2.1. */
 public final class PostmanCollection {
     private static final Pattern PATH_VARIABLE = Pattern.compile("(?<=/):([a-zA-Z_][\\w-]*)");
-    private static final Pattern OUTSIDE_VARIABLES = Pattern.compile("(\\{\\{[^}]*}})|[^{]+");
     /** Matches a string, which is the group, or a comment. Postman removes the comments in JSON. */
     private static final Pattern STRING_OR_COMMENT =
             Pattern.compile("(?s)(\"(?:[^\"\\\\]++|\\\\.)*+\")|//[^\n]*|/\\*.*?\\*/");
@@ -36,6 +33,12 @@ public final class PostmanCollection {
     public static boolean isCollection(DataTree document) {
         boolean hasFormat2 = document.get("info").exists() && document.get("item").isList();
         return hasFormat2 || PostmanUpgrade.isNeededBy(document);
+    }
+
+    /** Returns the document in a reply of Postman's API, and any other document as it is. */
+    public static DataTree unwrapped(DataTree document) {
+        return document.size() == 1 ? document.get("collection").or(document.get("environment")).or(document)
+                : document;
     }
 
     /**
@@ -57,6 +60,7 @@ public final class PostmanCollection {
         item.get("item").items().forEach(child -> add(child, auth));
         if (item.has("request")) {
             requests.add(request(item, auth));
+            requests.getLast().message().path().checkLength();
         }
     }
 
@@ -173,21 +177,10 @@ public final class PostmanCollection {
     }
 
     private static String pairs(DataTree list) {
-        return list.items().stream().filter(PostmanVariables::isEnabled)
-                .map(pair -> encoded(pair.get("key").text()) + "=" + encoded(pair.get("value").text()))
-                .collect(Collectors.joining("&"));
-    }
-
-    /** Encodes a value for a form or a query, except for its variables. */
-    static String encoded(String value) {
-        return OUTSIDE_VARIABLES.matcher(value).replaceAll(part -> {
-            boolean isVariable = part.group(1) != null;
-            return Matcher.quoteReplacement(isVariable ? part.group() : percentEncoded(part.group()));
-        });
-    }
-
-    private static String percentEncoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+        FormText form = new FormText();
+        list.items().stream().filter(PostmanVariables::isEnabled)
+                .forEach(pair -> form.add(pair.get("key").text(), pair.get("value").text(), DataTree.MISSING));
+        return form.text();
     }
 
     private static String testScript(DataTree item) {

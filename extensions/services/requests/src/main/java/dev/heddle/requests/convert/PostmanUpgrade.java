@@ -1,6 +1,7 @@
 package dev.heddle.requests.convert;
 
 import dev.heddle.requests.document.DataTree;
+import dev.heddle.requests.document.OversizedDocumentException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,6 +9,8 @@ import java.util.Map;
 
 /** Converts a Postman collection from the format 1, which has flat lists of requests and folders, to the format 2. */
 final class PostmanUpgrade {
+    private static final int MAX_DEPTH = 100;
+
     /** The requests and the folders that are not yet in the tree, by their ids. */
     private final Map<String, DataTree> requests;
     private final Map<String, DataTree> folders;
@@ -24,9 +27,9 @@ final class PostmanUpgrade {
 
     static DataTree of(DataTree collection) {
         PostmanUpgrade upgrade = new PostmanUpgrade(collection);
-        List<Object> items = upgrade.itemsOf(collection);
+        List<Object> items = upgrade.itemsOf(collection, 0);
         // Older exports have no order of the folders.
-        items.addAll(upgrade.takeFolders(List.copyOf(upgrade.folders.keySet())));
+        items.addAll(upgrade.takeFolders(List.copyOf(upgrade.folders.keySet()), 0));
         items.addAll(upgrade.takeRequests(List.copyOf(upgrade.requests.keySet())));
         return DataTree.of(folder(collection, items));
     }
@@ -37,8 +40,12 @@ final class PostmanUpgrade {
         return entries;
     }
 
-    private List<Object> itemsOf(DataTree folder) {
-        List<Object> items = takeFolders(ids(folder.get("folders_order")));
+    private List<Object> itemsOf(DataTree folder, int depth) {
+        if (depth > MAX_DEPTH) {
+            throw new OversizedDocumentException(
+                    "its folders are nested more than " + MAX_DEPTH + " levels deep; flatten them", null);
+        }
+        List<Object> items = takeFolders(ids(folder.get("folders_order")), depth);
         items.addAll(takeRequests(ids(folder.get("order"))));
         return items;
     }
@@ -47,12 +54,12 @@ final class PostmanUpgrade {
         return order.items().stream().map(DataTree::text).toList();
     }
 
-    private List<Object> takeFolders(List<String> ids) {
+    private List<Object> takeFolders(List<String> ids, int depth) {
         List<Object> items = new ArrayList<>();
         for (String id : ids) {
             DataTree folder = folders.remove(id);
             if (folder != null) {
-                items.add(folder(folder, itemsOf(folder)));
+                items.add(folder(folder, itemsOf(folder, depth + 1)));
             }
         }
         return items;

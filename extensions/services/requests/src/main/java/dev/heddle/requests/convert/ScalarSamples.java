@@ -16,6 +16,7 @@ final class ScalarSamples {
     /** Matches a part of a simple regular expression. The groups are the character or class, and the least count. */
     private static final Pattern ATOM =
             Pattern.compile("(\\[(?:\\\\.|[^]])+]|\\\\.|[^\\\\\\[()|^$])(?:\\{(\\d{1,3})(?:,\\d*)?}|([?*])|\\+)?");
+    private static final Pattern NUMERAL = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?");
     private static final String CANDIDATES = "a1A-_.+ @:/0bB23456789cdefghijklmnopqrstuvwxyzCDEFGHIJKLMNOPQRSTUVWXYZ";
     private static final int MAX_LENGTH = 10_000;
     private static final int MAX_SCALE = 400;
@@ -36,6 +37,22 @@ final class ScalarSamples {
     static DataTree suggested(DataTree schema) {
         return schema.get("const").or(schema.get("example")).or(schema.get("examples").firstItem())
                 .or(schema.get("default")).or(schema.get("enum").firstItem());
+    }
+
+    /** Returns an example with the type of its schema. Authors often omit or add quotes, as in a postal code. */
+    static Object ofExample(DataTree example, DataTree schema) {
+        Object given = example.content().orElseThrow();
+        if (given instanceof String text) {
+            boolean isQuoted = isNumber(schema) ? NUMERAL.matcher(text).matches()
+                    : type(schema).equals("boolean") && text.matches("true|false");
+            return isQuoted ? new BodyText.Unquoted(text) : new BodyText.DocumentText(text);
+        }
+        return schema.get("type").text().equals("string") ? new BodyText.DocumentText(example.text()) : given;
+    }
+
+    /** Returns the value of a keyword such as {@code minItems}, if it is a number. */
+    static Optional<Integer> count(DataTree keyword) {
+        return decimal(keyword).map(number -> (int) number.doubleValue());
     }
 
     /** @param variant 0 for the first thing of its kind; the free values of other variants differ from it */
@@ -76,7 +93,8 @@ final class ScalarSamples {
     }
 
     private static Optional<BigDecimal> decimal(DataTree value) {
-        return value.content().filter(Number.class::isInstance).map(number -> new BigDecimal(number.toString()))
+        return value.content().filter(each -> each instanceof Number number && Double.isFinite(number.doubleValue()))
+                .map(number -> new BigDecimal(number.toString()))
                 .filter(number -> Math.abs(number.scale()) < MAX_SCALE);
     }
 
@@ -97,13 +115,13 @@ final class ScalarSamples {
     }
 
     private static String withLength(String text, DataTree schema) {
-        int least = decimal(schema.get("minLength")).map(BigDecimal::intValue).orElse(0);
-        int most = decimal(schema.get("maxLength")).map(BigDecimal::intValue).orElse(Integer.MAX_VALUE);
+        int least = count(schema.get("minLength")).orElse(0);
+        int most = count(schema.get("maxLength")).orElse(Integer.MAX_VALUE);
         String sample = sample(text);
         if (sample.length() > most) {
             return sample.substring(0, Math.max(0, most));
         }
-        return "x".repeat(Math.max(0, Math.min(least, MAX_LENGTH) - sample.length())) + text;
+        return "x".repeat(Math.max(0, Math.clamp(least, 0, MAX_LENGTH) - sample.length())) + text;
     }
 
     private static String sample(String text) {
@@ -112,10 +130,13 @@ final class ScalarSamples {
 
     /** Returns a string if it matches a pattern, or else a match of the pattern if one is easy to build. */
     private static String withPattern(String text, String pattern) {
+        if (pattern.isEmpty() || pattern.length() > MAX_LENGTH) {
+            return text;
+        }
         try {
             Pattern wanted = Pattern.compile(pattern);
             return Stream.of(text, text.replaceAll("[ -]", ""), shortestMatch(pattern))
-                    .filter(candidate -> wanted.matcher(sample(candidate)).find()).findFirst().orElse(text);
+                    .filter(candidate -> LimitedMatch.find(wanted, sample(candidate))).findFirst().orElse(text);
         } catch (PatternSyntaxException otherDialect) {
             return text;
         }

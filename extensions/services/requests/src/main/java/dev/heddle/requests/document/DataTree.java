@@ -1,5 +1,6 @@
 package dev.heddle.requests.document;
 
+import com.google.gson.Strictness;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,16 @@ public record DataTree(Optional<Object> content) {
 
     /** @throws IllegalArgumentException if the text is malformed */
     static DataTree ofJson(String text) {
-        return of(JsonSyntax.parse(text));
+        return of(JsonSyntax.parse(text, Strictness.STRICT));
+    }
+
+    /**
+     * Parses a file that people edit, which may have comments.
+     *
+     * @throws IllegalArgumentException if the text is malformed or nested too deeply
+     */
+    public static DataTree ofJsonFile(String text) {
+        return of(JsonSyntax.parse(text, Strictness.LENIENT));
     }
 
     /** Parses any JSON value, such as the body of a reply. Returns a missing value if the text is not JSON. */
@@ -80,7 +90,17 @@ public record DataTree(Optional<Object> content) {
     }
 
     public DataTree firstItem() {
-        return items().stream().findFirst().orElse(MISSING);
+        return item(0);
+    }
+
+    public DataTree item(int index) {
+        return content.orElse(List.of()) instanceof List<?> items && index < items.size() ? of(items.get(index))
+                : MISSING;
+    }
+
+    /** Returns the number of an object's members. */
+    public int size() {
+        return content.orElse(Map.of()) instanceof Map<?, ?> members ? members.size() : 0;
     }
 
     /** Returns an object's members, in the document's order. */

@@ -6,7 +6,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * The entry to the converters in {@code heddle-documents}. Their libraries are nested jars, which only a separate class
@@ -15,6 +16,8 @@ import java.util.function.UnaryOperator;
 public final class DocumentReader {
     private static final String PACKAGE = "dev.heddle.documents.";
     private static final String LIBRARIES = "META-INF/heddle/documents/";
+    /** Matches a comment, or an object whose first key is quoted. YAML's flow style also starts with a brace. */
+    private static final Pattern JSON_START = Pattern.compile("\\s*+(/[/*]|\\{\\s*+[\"/])");
 
     private final NestedJars jars;
     /** The converters' loader, or null if none was needed yet. */
@@ -32,17 +35,17 @@ public final class DocumentReader {
     }
 
     /**
-     * Returns the documents of a YAML file.
+     * Returns the documents of a YAML 1.2 file.
      *
      * @throws IllegalArgumentException if the text is malformed
-     * @throws OversizedDocumentException if its aliases expand to too much data
+     * @throws OversizedDocumentException if it is nested too deeply, or its aliases expand to too much data
      */
     public List<DataTree> yaml(String text) throws IOException {
-        DataTree converted = DataTree.ofJson(converter("YamlToJson").apply(text));
-        if (converted.has("oversized")) {
-            throw new OversizedDocumentException();
+        try {
+            return DataTree.of(converter("YamlLoader").apply(text)).items();
+        } catch (IndexOutOfBoundsException e) {
+            throw new OversizedDocumentException(e.getMessage(), e);
         }
-        return converted.get("documents").items();
     }
 
     /**
@@ -51,28 +54,28 @@ public final class DocumentReader {
      * @throws IllegalArgumentException if the text is malformed
      */
     public DataTree jsonOrYaml(String text) throws IOException {
-        if (text.stripLeading().startsWith("{")) {
-            return DataTree.ofJson(text);
+        if (JSON_START.matcher(text).lookingAt()) {
+            return DataTree.ofJsonFile(text);
         }
-        return yaml(text).stream().findFirst().orElse(DataTree.MISSING);
+        return yaml(text).stream().filter(DataTree::exists).findFirst().orElse(DataTree.MISSING);
     }
 
     /**
-     * Returns a Swagger 2 or OpenAPI 3 document as OpenAPI 3, with its references unresolved.
+     * Returns a Swagger 2 document as OpenAPI 3, with its references unresolved.
      *
-     * @throws IllegalArgumentException if the text is not such a document
+     * @throws IllegalArgumentException if it is not such a document
      */
-    public DataTree openApi(String text) throws IOException {
-        return DataTree.ofJson(converter("OpenApiToJson").apply(text));
+    public DataTree upgraded(DataTree swagger) throws IOException {
+        return DataTree.ofJsonFile((String) converter("SwaggerUpgrade").apply(swagger.toJson()));
     }
 
     @SuppressWarnings("unchecked")
-    private synchronized UnaryOperator<String> converter(String name) throws IOException {
+    private synchronized Function<String, Object> converter(String name) throws IOException {
         if (loader == null) {
             loader = new ConverterLoader(jars.unpack(LIBRARIES));
         }
         try {
-            return (UnaryOperator<String>) loader.loadClass(PACKAGE + name).getConstructor().newInstance();
+            return (Function<String, Object>) loader.loadClass(PACKAGE + name).getConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
             throw new IOException("dev.heddle:heddle-documents is not on the classpath", e);
         }

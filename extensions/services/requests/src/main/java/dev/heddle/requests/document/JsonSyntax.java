@@ -14,14 +14,17 @@ import dev.heddle.harness.support.text.Numerals;
 import java.io.IOException;
 import java.io.StringReader;
 
-/** Conversions between strict JSON and maps, lists, strings, numbers, booleans and null. */
+/** Conversions between JSON and maps, lists, strings, numbers, booleans and null. */
 final class JsonSyntax {
+    /** The end of a position. In a deeply nested file, it is too long for a message. */
+    private static final String PATH = "(?s) path .*";
+
     private JsonSyntax() {}
 
     /** @throws IllegalArgumentException if the text is malformed; the message has the position */
-    static Object parse(String text) {
+    static Object parse(String text, Strictness strictness) {
         // Replies are parsed during executions, and warm caches would make one execution depend on those before it.
-        Gson gson = new GsonBuilder().setStrictness(Strictness.STRICT)
+        Gson gson = new GsonBuilder().setStrictness(strictness)
                 .setObjectToNumberStrategy(number -> Numerals.parse(number.nextString())).create();
         JsonReader reader = gson.newJsonReader(new StringReader(text));
         try {
@@ -33,6 +36,10 @@ final class JsonSyntax {
         } catch (JsonParseException | IOException e) {
             // The reader reveals its line and column only in its description.
             String position = reader.toString().substring(JsonReader.class.getSimpleName().length());
+            if (String.valueOf(e.getMessage()).contains("Nesting limit")) {
+                throw new OversizedDocumentException("nested more than " + reader.getNestingLimit() + " levels deep"
+                        + position.replaceFirst(PATH, "") + "; flatten it", e);
+            }
             throw new IllegalArgumentException("malformed JSON" + position, e);
         }
     }

@@ -1,10 +1,10 @@
 package dev.heddle.requests.document;
 
-/** A YAML document whose aliases expand to far more data than any real one has. */
+/** A document that is nested far more deeply than any real one, or whose YAML aliases expand to far more data. */
 public final class OversizedDocumentException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    OversizedDocumentException() {
-        super("it expands to too much data; remove its nested aliases");
+    public OversizedDocumentException(String message, Throwable cause) {
+        super(message, cause);
     }
 }

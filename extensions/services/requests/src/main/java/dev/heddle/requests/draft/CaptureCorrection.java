@@ -10,22 +10,34 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Corrects guessed captures from what is known about the replies. If a body lacks an id, the id comes from a read that
  * lists the things. Failing that, paths use the header {@code Location}, and the variable becomes a constant.
  */
 final class CaptureCorrection {
+    private final List<DraftRequest> originals;
     private final List<DraftRequest> requests;
     private final Map<String, String> variables;
     /** The successful replies, by the index of their request among all. */
     private final Map<Integer, SeenReply> replies = new TreeMap<>();
+    /** The indexes of the successful reads, by their path before any correction. */
+    private final Map<UrlPath, List<Integer>> reads = new HashMap<>();
     /** The reads to insert, by the index of the request that they follow. */
     private final Map<Integer, DraftRequest> lookups = new HashMap<>();
+    /** The indexes of the requests that used each variable before any correction, in ascending order. */
+    private final Map<String, List<Integer>> users = new HashMap<>();
 
     private CaptureCorrection(RequestDraft draft) {
-        requests = new ArrayList<>(draft.requests());
+        originals = draft.requests();
+        requests = new ArrayList<>(originals);
         variables = new LinkedHashMap<>(draft.variables());
+        for (int i = 0; i < requests.size(); i++) {
+            for (String variable : requests.get(i).uses()) {
+                users.computeIfAbsent(variable, _ -> new ArrayList<>()).add(i);
+            }
+        }
     }
 
     static RequestDraft of(RequestDraft draft, Map<Integer, SeenReply> replies) {
@@ -33,7 +45,7 @@ final class CaptureCorrection {
         List<Integer> active = IntStream.range(0, draft.requests().size()).boxed()
                 .filter(index -> draft.requests().get(index).isActive()).toList();
         IntStream.range(0, active.size()).filter(replies::containsKey)
-                .forEach(position -> correction.replies.put(active.get(position), replies.get(position)));
+                .forEach(position -> correction.addReply(active.get(position), replies.get(position)));
         correction.replies.forEach(correction::correct);
         correction.replies.forEach(correction::followRenaming);
         List<DraftRequest> corrected = new ArrayList<>();
@@ -44,6 +56,13 @@ final class CaptureCorrection {
             }
         }
         return new RequestDraft(draft.origin(), correction.variables, corrected);
+    }
+
+    private void addReply(int index, SeenReply reply) {
+        replies.put(index, reply);
+        if (originals.get(index).has("GET")) {
+            reads.computeIfAbsent(originals.get(index).message().path(), _ -> new ArrayList<>()).add(index);
+        }
     }
 
     private void correct(int index, SeenReply reply) {
@@ -62,7 +81,7 @@ final class CaptureCorrection {
             if (reply.hasLocation()) {
                 captures.add(useLocation(capture.variable()));
             }
-            if (isUsed(capture.variable())) {
+            if (activeUsers(capture.variable()).findAny().isPresent()) {
                 variables.put(capture.variable(), capture.guess().orElseThrow().fallback());
                 requests.set(index, requests.get(index)
                         .withComment("No reply shows " + capture.variable() + ", so check its value at the top."));
@@ -90,13 +109,8 @@ final class CaptureCorrection {
     }
 
     private boolean hasNextUseFailed(String variable, int index) {
-        for (int later = index + 1; later < requests.size(); later++) {
-            DraftRequest request = requests.get(later);
-            if (request.isActive() && request.uses().contains(variable)) {
-                return !replies.containsKey(later);
-            }
-        }
-        return false;
+        return activeUsers(variable).filter(user -> user > index).findFirst()
+                .filter(next -> !replies.containsKey(next)).isPresent();
     }
 
     /** Returns a read at the path of a creation, if its reply has listed a thing with the wanted value. */
@@ -105,12 +119,8 @@ final class CaptureCorrection {
             // Only one read is inserted after a request.
             return Optional.empty();
         }
-        UrlPath path = requests.get(creation).message().path();
-        for (int index : replies.keySet()) {
+        for (int index : reads.getOrDefault(originals.get(creation).message().path(), List.of())) {
             DraftRequest read = requests.get(index);
-            if (!read.has("GET") || !read.message().path().equals(path)) {
-                continue;
-            }
             Optional<ReplyCapture> listed = capture.inList(replies.get(index).body());
             if (listed.isPresent()) {
                 String title = "Look up " + capture.variable();
@@ -124,12 +134,17 @@ final class CaptureCorrection {
     private ReplyCapture useLocation(String variable) {
         String location = variable.replaceFirst("Id(\\d*)$", "$1") + "Location";
         String upToVariable = "^[^?]*/" + Pattern.quote(Placeholders.of(variable));
-        requests.replaceAll(request -> request.with(request.message()
-                .withTarget(request.message().target().replaceFirst(upToVariable, Placeholders.of(location)))));
+        for (int user : users.getOrDefault(variable, List.of())) {
+            DraftMessage message = requests.get(user).message();
+            String target = message.target().replaceFirst(upToVariable, Placeholders.of(location));
+            requests.set(user, requests.get(user).with(message.withTarget(target)));
+        }
         return new ReplyCapture(location, "response.headers.valueOf(\"Location\")", Optional.empty());
     }
 
-    private boolean isUsed(String variable) {
-        return requests.stream().anyMatch(request -> request.isActive() && request.uses().contains(variable));
+    /** Returns the indexes of the active requests that still use a variable. */
+    private Stream<Integer> activeUsers(String variable) {
+        return users.getOrDefault(variable, List.of()).stream()
+                .filter(index -> requests.get(index).isActive() && requests.get(index).uses().contains(variable));
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +16,7 @@ public final class CsrfLinks {
     private static final String VARIABLE = "csrfToken";
 
     private final RequestDraft draft;
+    private final Set<String> captured;
     private final List<SeenReply> replies;
     private final Map<Integer, SeenReply> successes;
 
@@ -27,6 +29,7 @@ public final class CsrfLinks {
      */
     public CsrfLinks(RequestDraft draft, List<SeenReply> replies, Map<Integer, SeenReply> successes) {
         this.draft = draft;
+        this.captured = draft.captured();
         this.replies = replies;
         this.successes = successes;
     }
@@ -44,8 +47,8 @@ public final class CsrfLinks {
     }
 
     private boolean passesToken() {
-        return draft.isCaptured(VARIABLE) || draft.active().stream().flatMap(request -> request.uses().stream())
-                .anyMatch(variable -> variable.matches("(?i).*[cx]srf.*") && draft.isCaptured(variable));
+        return captured.contains(VARIABLE) || draft.active().stream().flatMap(request -> request.uses().stream())
+                .anyMatch(variable -> variable.matches("(?i).*[cx]srf.*") && captured.contains(variable));
     }
 
     private Optional<TokenSource> source() {
@@ -56,7 +59,7 @@ public final class CsrfLinks {
             DraftRequest request = active.get(i);
             Optional<TokenSource> source = CsrfToken.in(replies.get(i)).map(token -> new TokenSource(request, token));
             boolean canComeFirst = request.has("GET") && successes.containsKey(i)
-                    && draft.needs(request).stream().noneMatch(draft::isCaptured);
+                    && draft.needs(request).stream().noneMatch(captured::contains);
             if (canComeFirst && source.isPresent()) {
                 return source;
             }

@@ -60,6 +60,12 @@ public record DraftRequest(List<String> comments, DraftMessage message, List<Rep
         return Stream.concat(captures.stream().map(ReplyCapture::variable), names).toList();
     }
 
+    /** Returns a request that needs nothing, and provides one variable or name in the way that this request does. */
+    DraftRequest onlyProviding(String variable) {
+        return new DraftRequest(comments, new DraftMessage("GET", "/", List.of(), ""),
+                captures.stream().filter(capture -> capture.variable().equals(variable)).toList(), obstacle);
+    }
+
     List<String> lines() {
         List<String> code = new ArrayList<>(message.lines());
         if (captures.size() == 1) {

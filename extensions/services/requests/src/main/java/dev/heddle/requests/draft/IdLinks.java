@@ -2,16 +2,19 @@ package dev.heddle.requests.draft;
 
 import dev.heddle.requests.document.DataTree;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,24 +34,69 @@ public final class IdLinks {
             "(?i)not.?found|invalid|non.?exist|unknown|missing|wrong|expired|fail|unauthori|duplicate|\\b4[0-2]\\d\\b");
 
     private final RequestDraft draft;
+    private final Set<String> captured;
     private final List<DraftRequest> requests;
     private final Map<String, String> variables;
     /** The captures to add, by the index of their request. */
     private final Map<Integer, List<ReplyCapture>> added = new LinkedHashMap<>();
-    /** The distinct stale ids of each noun, in order. */
-    private final Map<String, List<String>> staleIds = new LinkedHashMap<>();
+    /** The position of each stale id among the distinct ones of its noun. */
+    private final Map<String, Map<String, Integer>> staleIds = new LinkedHashMap<>();
     /** The requests that would create the ids which no request creates, by the index of the request to follow. */
     private final Map<Integer, List<DraftRequest>> missingCreators = new HashMap<>();
 
     /** The stale id that each thing of a kind stands for in one request, by the position of the thing's creator. */
     private final Map<NounInRequest, Map<Integer, String>> instances = new HashMap<>();
 
+    private final NavigableSet<Integer> logins = new TreeSet<>();
+    /** The noun and the first request of each route that creates things. */
+    private final NounIndex creatorNouns = new NounIndex();
+    private final Map<List<String>, Creators> creatorsByShape = new HashMap<>();
+    /** The results of {@link #creatorsOf} so far. */
+    private final Map<String, Creators> creatorsByNoun = new HashMap<>();
+
     private record NounInRequest(int request, String noun) {}
+
+    /**
+     * The requests that create things at one route.
+     *
+     * @param indexes their positions, in ascending order
+     * @param chosenIds the ids and other keys that they send for their things
+     */
+    private record Creators(List<Integer> indexes, Set<String> chosenIds) {
+        static final Creators NONE = new Creators(List.of(), Set.of());
+
+        boolean includes(int request) {
+            return Collections.binarySearch(indexes, request) >= 0;
+        }
+    }
 
     private IdLinks(RequestDraft draft) {
         this.draft = draft;
         requests = new ArrayList<>(draft.requests());
         variables = new LinkedHashMap<>(draft.variables());
+        captured = draft.captured();
+        for (int i = 0; i < requests.size(); i++) {
+            if (requests.get(i).has("POST") && expectsSuccess(requests.get(i))) {
+                addPost(i);
+            }
+        }
+    }
+
+    private void addPost(int index) {
+        UrlPath path = pathOf(index);
+        if (path.isLogin()) {
+            logins.add(index);
+        }
+        if (!path.mayCreate()) {
+            return;
+        }
+        Creators creators =
+                creatorsByShape.computeIfAbsent(path.shape(), _ -> new Creators(new ArrayList<>(), new HashSet<>()));
+        if (creators.indexes.isEmpty()) {
+            creatorNouns.add(path.noun().orElseThrow(), index);
+        }
+        creators.indexes.add(index);
+        creators.chosenIds.addAll(chosenIds(requests.get(index).message()));
     }
 
     /** Returns a draft, whose targets must be paths, with its ids linked and its requests in an order that works. */
@@ -109,7 +157,7 @@ public final class IdLinks {
     /** Links each id whose name, with a suffix, says what it identifies. */
     private String linkNamed(int request, Pattern pattern, String text, String suffix) {
         return pattern.matcher(text).replaceAll(found -> {
-            List<Integer> creators = Nouns.ofIdName(found.group(1) + suffix).map(this::creatorsOf).orElse(List.of());
+            Creators creators = Nouns.ofIdName(found.group(1) + suffix).map(this::creatorsOf).orElse(Creators.NONE);
             String value = link(request, found.group(2), creators).orElse(found.group(2));
             return Matcher.quoteReplacement(before(found) + value);
         });
@@ -120,24 +168,23 @@ public final class IdLinks {
     }
 
     /** Returns the variable that replaces an id, if the id is stale and another request creates such ids. */
-    private Optional<String> link(int request, String id, List<Integer> creators) {
-        if (creators.isEmpty() || creators.contains(request) || !isStale(id, UrlPath.LITERAL_ID)) {
+    private Optional<String> link(int request, String id, Creators route) {
+        List<Integer> creators = route.indexes;
+        if (creators.isEmpty() || route.includes(request) || !isStale(id, UrlPath.LITERAL_ID)) {
             return Optional.empty();
         }
-        if (creators.stream().anyMatch(creator -> choosesId(creator, id))) {
+        if (route.chosenIds.contains(id)) {
             return Optional.empty();
         }
         String noun = pathOf(creators.get(0)).noun().orElseThrow();
-        List<String> ids = staleIds.computeIfAbsent(noun, any -> new ArrayList<>());
+        Map<String, Integer> ids = staleIds.computeIfAbsent(noun, any -> new HashMap<>());
         // A variable and its value are the same id.
         String value = Placeholders.in(id).stream().findFirst().map(variables::get).orElse(id);
-        if (!ids.contains(value)) {
-            ids.add(value);
-        }
+        ids.putIfAbsent(value, ids.size());
         // Requests can race only if they share a thing, so a copy is made only if one request needs two things.
         Map<Integer, String> taken =
                 instances.computeIfAbsent(new NounInRequest(request, noun), any -> new HashMap<>());
-        int instance = Math.min(ids.indexOf(value), creators.size() - 1);
+        int instance = Math.min(ids.get(value), creators.size() - 1);
         while (!taken.getOrDefault(instance, value).equals(value)) {
             instance++;
         }
@@ -163,7 +210,6 @@ public final class IdLinks {
 
     private String linkToken(int request, String header) {
         Matcher bearer = BEARER.matcher(header);
-        List<Integer> logins = posts(UrlPath::isLogin);
         if (logins.isEmpty() || logins.contains(request)) {
             return header;
         }
@@ -171,7 +217,7 @@ public final class IdLinks {
             return header;
         }
         // Use the last login before the request, or else the first of all.
-        int login = logins.stream().filter(index -> index < request).reduce(logins.get(0), (earlier, last) -> last);
+        int login = Optional.ofNullable(logins.lower(request)).orElse(logins.first());
         return bearer.group(1) + capture(login, "token", ReplyCapture.Guess.ofToken(), "token");
     }
 
@@ -180,17 +226,16 @@ public final class IdLinks {
         if (!Placeholders.ANY.matcher(value).matches()) {
             return value.matches(literal);
         }
-        return Placeholders.in(value).stream().filter(name -> !draft.isCaptured(name))
-                .anyMatch(name -> draft.isUnset(name) || draft.variables().get(name).matches(literal));
+        return Placeholders.in(value).stream().filter(name -> !captured.contains(name))
+                .anyMatch(name -> !variables.containsKey(name) || variables.get(name).matches(literal));
     }
 
-    /** Returns true if a request sends the id of the thing that it creates, or another of its keys. */
-    private boolean choosesId(int creator, String id) {
-        DraftMessage message = draft.requests().get(creator).message();
-        String noun = message.path().noun().orElseThrow();
-        Matcher member = IN_BODY.matcher(message.body());
-        return member.results().filter(found -> found.group(2).equals(id)).map(found -> found.group(1)).anyMatch(
-                name -> id.startsWith("{") || name.matches("(?i)(" + noun + ")?_?(id|uuid|number|code)"));
+    /** Returns the id that a request sends for the thing that it creates, and the thing's other keys. */
+    private static List<String> chosenIds(DraftMessage creator) {
+        Pattern key = Pattern.compile("(?i)(" + creator.path().noun().orElseThrow() + ")?_?(id|uuid|number|code)");
+        return IN_BODY.matcher(creator.body()).results()
+                .filter(member -> member.group(2).startsWith("{") || key.matcher(member.group(1)).matches())
+                .map(member -> member.group(2)).toList();
     }
 
     private String capture(int creator, String wanted, ReplyCapture.Guess guess, String usual) {
@@ -200,7 +245,7 @@ public final class IdLinks {
                 return Placeholders.of(ofAuthor.variable());
             }
         }
-        String variable = draft.isCaptured(wanted) ? Nouns.variable("new", wanted) : wanted;
+        String variable = captured.contains(wanted) ? Nouns.variable("new", wanted) : wanted;
         List<ReplyCapture> captures = added.computeIfAbsent(creator, any -> new ArrayList<>());
         if (captures.stream().noneMatch(capture -> capture.variable().equals(variable))) {
             captures.add(ReplyCapture.guessed(variable, guess, DataTree.MISSING, usual));
@@ -209,21 +254,17 @@ public final class IdLinks {
     }
 
     /** Returns the requests that create the things whose ids follow a path. */
-    private List<Integer> creatorsAt(UrlPath parent) {
-        List<Integer> exact = posts(path -> path.mayCreate() && path.shape().equals(parent.shape()));
-        return exact.isEmpty() ? parent.noun().map(this::creatorsOf).orElse(List.of()) : exact;
+    private Creators creatorsAt(UrlPath parent) {
+        return Optional.ofNullable(creatorsByShape.get(parent.shape())).or(() -> parent.noun().map(this::creatorsOf))
+                .orElse(Creators.NONE);
     }
 
     /** Returns the requests that create a kind of thing, unless they have different routes. */
-    private List<Integer> creatorsOf(String noun) {
-        List<Integer> creators = posts(path -> path.mayCreate() && Nouns.isKindOf(noun, path.noun().orElseThrow()));
-        long routes = creators.stream().map(index -> pathOf(index).shape()).distinct().count();
-        return routes == 1 ? creators : List.of();
-    }
-
-    private List<Integer> posts(Predicate<UrlPath> wanted) {
-        return IntStream.range(0, requests.size()).boxed().filter(index -> requests.get(index).has("POST"))
-                .filter(index -> expectsSuccess(requests.get(index)) && wanted.test(pathOf(index))).toList();
+    private Creators creatorsOf(String noun) {
+        return creatorsByNoun.computeIfAbsent(noun, _ -> {
+            List<Integer> routes = creatorNouns.generalizing(noun);
+            return routes.size() == 1 ? creatorsByShape.get(pathOf(routes.get(0)).shape()) : Creators.NONE;
+        });
     }
 
     private UrlPath pathOf(int index) {

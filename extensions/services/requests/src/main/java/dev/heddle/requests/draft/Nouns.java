@@ -13,6 +13,9 @@ public final class Nouns {
     private static final Pattern CREATING = Pattern.compile("create|add|new|save|register|open|place|insert");
     private static final Pattern OTHER_ACTION = Pattern.compile(
             "get|find|search|query|filter|list|all|update|edit|delete|remove|by|id|batch|bulk|import|validate|with");
+    private static final Pattern ID_WORD = Pattern.compile("(uu)?ids?");
+    private static final Pattern PLURAL_OF_Y = Pattern.compile("(?<=[^v])ies$");
+    private static final Pattern PLURAL_ENDING = Pattern.compile("((?<=ss|x|ch|sh|tus)es|(?<=[^su])s)$");
 
     private Nouns() {}
 
@@ -35,7 +38,7 @@ public final class Nouns {
     /** Returns the noun in a name such as {@code userId}, {@code user_ids} or {@code X-User-ID}. */
     public static Optional<String> ofIdName(String name) {
         List<String> words = words(name);
-        if (words.isEmpty() || !words.getLast().matches("(uu)?ids?")) {
+        if (words.isEmpty() || !ID_WORD.matcher(words.getLast()).matches()) {
             return Optional.empty();
         }
         return of(words.subList(0, words.size() - 1));
@@ -66,16 +69,10 @@ public final class Nouns {
     }
 
     private static String singular(String noun) {
-        if (noun.matches(".*[^v]ies")) {
-            return noun.replaceFirst("ies$", "y");
-        }
-        if (noun.matches(".*(ss|x|ch|sh|tus)es")) {
-            return noun.replaceFirst("es$", "");
-        }
-        return noun.replaceFirst("(?<=[^su])s$", "");
+        return PLURAL_ENDING.matcher(PLURAL_OF_Y.matcher(noun).replaceFirst("y")).replaceFirst("");
     }
 
-    private static String capitalized(String word) {
+    static String capitalized(String word) {
         return word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
     }
 }

@@ -1,16 +1,15 @@
 package dev.heddle.requests.draft;
 
-import dev.heddle.requests.route.HttpRoute;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The HTTP server of the service. Other people's requests go to a deployment, perhaps through a gateway, and are
@@ -22,7 +21,7 @@ import java.util.stream.Stream;
  * @param routes the routes that are certain, with the context path
  */
 public record OwnServer(Optional<String> port, Optional<String> defaultPort, String contextPath,
-        List<HttpRoute> routes) {
+        RouteIndex routes) {
     /** Matches a URL. The host includes its port. */
     private static final Pattern URL = Pattern.compile(
             "(?s)(?:[\\w{}]+://)?(?<host>\\{\\{[^}]*}}(?=[a-zA-Z])|[^/?]*)(?<rest>.*)");
@@ -37,13 +36,10 @@ public record OwnServer(Optional<String> port, Optional<String> defaultPort, Str
     private record Shift(int removed, String prefix) {
         static final Shift NONE = new Shift(0, "");
 
-        String apply(String target) {
-            return prefix + rest(target);
-        }
-
-        String rest(String target) {
-            String rest = target.replaceFirst("^(/[^/?]*){" + removed + "}", "");
-            return rest.startsWith("/") ? rest : "/" + rest;
+        /** Returns a message whose target lacks the removed segments, and does not have the prefix yet. */
+        DraftMessage withRest(DraftMessage message) {
+            String rest = message.target().replaceFirst("^(/[^/?]*){" + removed + "}", "");
+            return message.withTarget(rest.startsWith("/") ? rest : "/" + rest);
         }
     }
 
@@ -72,6 +68,7 @@ public record OwnServer(Optional<String> port, Optional<String> defaultPort, Str
 
     /** Removes the hosts from a draft's URLs, and comments out the requests to other servers. */
     public Localized localize(RequestDraft draft) {
+        Set<String> captured = draft.captured();
         Map<String, List<DraftMessage>> byHost = new LinkedHashMap<>();
         for (DraftRequest request : addressed(draft)) {
             Matcher url = url(request, draft);
@@ -85,10 +82,10 @@ public record OwnServer(Optional<String> port, Optional<String> defaultPort, Str
         for (DraftRequest request : draft.requests()) {
             Matcher url = url(request, draft);
             DraftMessage local = local(request, url);
-            if (followsLink(request, draft)) {
+            if (followsLink(url, captured)) {
                 requests.add(request);
             } else if (url.group("host").equals(host) || url.group("host").isEmpty() || hasRoute(local, shift)) {
-                requests.add(request.with(local.withTarget(applied.rest(local.target()))));
+                requests.add(request.with(applied.withRest(local)));
             } else {
                 requests.add(request.commentedOut("This request seems to go to another server."));
             }
@@ -123,12 +120,13 @@ public record OwnServer(Optional<String> port, Optional<String> defaultPort, Str
     }
 
     private static List<DraftRequest> addressed(RequestDraft draft) {
-        return draft.active().stream().filter(request -> !followsLink(request, draft)).toList();
+        Set<String> captured = draft.captured();
+        return draft.active().stream().filter(request -> !followsLink(url(request, draft), captured)).toList();
     }
 
     /** Returns true if a request's URL comes from an earlier reply, such as from its header {@code Location}. */
-    private static boolean followsLink(DraftRequest request, RequestDraft draft) {
-        return Placeholders.in(url(request, draft).group("host")).stream().anyMatch(draft::isCaptured);
+    private static boolean followsLink(Matcher url, Set<String> captured) {
+        return Placeholders.in(url.group("host")).stream().anyMatch(captured::contains);
     }
 
     private boolean hasOwnPort(String host) {
@@ -173,12 +171,11 @@ public record OwnServer(Optional<String> port, Optional<String> defaultPort, Str
                 messages.stream().allMatch(message -> (message.path().text() + "/").startsWith(contextPath + "/"));
         Shift best = new Shift(0, hasContext ? "" : contextPath);
         long mostRouted = countRouted(messages, best);
-        List<String> prefixes = routes.stream().map(route -> UrlPath.of(route.target()))
-                .flatMap(path -> Stream.iterate(0, size -> size < path.size(), size -> size + 1).map(path::first))
-                .filter(prefix -> !prefix.hasValues()).map(UrlPath::text).distinct().toList();
         for (int removed = 0; removed <= MAX_REMOVED_SEGMENTS; removed++) {
-            for (String prefix : prefixes) {
-                long routed = countRouted(messages, new Shift(removed, prefix));
+            Shift removal = new Shift(removed, "");
+            Map<String, Long> counts = routes.countByPrefix(messages.stream().map(removal::withRest).toList());
+            for (String prefix : routes.prefixes()) {
+                long routed = counts.getOrDefault(prefix, 0L);
                 // A few requests may fit by accident, if the routes of the others are unknown.
                 if (routed > mostRouted && 2 * routed > messages.size()) {
                     best = new Shift(removed, prefix);
@@ -194,11 +191,6 @@ public record OwnServer(Optional<String> port, Optional<String> defaultPort, Str
     }
 
     private boolean hasRoute(DraftMessage message, Shift shift) {
-        UrlPath path = UrlPath.of(shift.apply(message.target()));
-        // A prefix alone must not make a request fit, as /users + /{id} would.
-        int added = UrlPath.of(shift.prefix).size();
-        return routes.stream().filter(route -> route.method().equals(message.method()))
-                .map(route -> UrlPath.of(route.target())).filter(route -> route.size() == path.size())
-                .anyMatch(route -> path.fits(route) && path.withoutFirst(added).fits(route.withoutFirst(added)));
+        return routes.accepts(shift.prefix, shift.withRest(message));
     }
 }

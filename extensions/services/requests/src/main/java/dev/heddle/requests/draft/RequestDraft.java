@@ -2,7 +2,11 @@ package dev.heddle.requests.draft;
 
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.requests.httpfile.HttpFile;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,25 +46,24 @@ public record RequestDraft(String origin, Map<String, String> variables, List<Dr
 
     /** Returns the variables that a request needs, directly or through the values of others. */
     Set<String> needs(DraftRequest request) {
-        List<String> needed = new ArrayList<>(request.uses());
-        for (int i = 0; i < needed.size(); i++) {
-            Placeholders.in(variables.getOrDefault(needed.get(i), "")).stream().filter(name -> !needed.contains(name))
-                    .forEach(needed::add);
+        Set<String> needed = new LinkedHashSet<>();
+        Deque<String> pending = new ArrayDeque<>(request.uses());
+        while (!pending.isEmpty()) {
+            String name = pending.pop();
+            if (needed.add(name)) {
+                pending.addAll(Placeholders.in(variables.getOrDefault(name, "")));
+            }
         }
-        return new LinkedHashSet<>(needed);
+        return needed;
     }
 
-    /** Returns true if some request sets a variable. */
-    boolean isCaptured(String variable) {
-        return active().stream().anyMatch(request -> request.provides().contains(variable));
-    }
-
-    boolean isUnset(String variable) {
-        return !variables.containsKey(variable) && !isCaptured(variable);
+    /** Returns the variables that the active requests set. This visits each request, so callers keep the result. */
+    Set<String> captured() {
+        return active().stream().flatMap(request -> request.provides().stream()).collect(Collectors.toSet());
     }
 
     /**
-     * Returns this draft with a value for each variable that is needed and not captured, and without other variables.
+     * Returns this draft with a value for each variable that is needed before a request sets it, and without others.
      *
      * @param baseUrl the text to put before each path; may be empty
      */
@@ -69,11 +72,15 @@ public record RequestDraft(String origin, Map<String, String> variables, List<Dr
         if (!baseUrl.isEmpty()) {
             values.put(BASE_URL, baseUrl);
         }
+        Set<String> provided = new HashSet<>();
         for (DraftRequest request : requests) {
-            needs(request).stream().filter(name -> !isCaptured(name))
+            needs(request).stream().filter(name -> !provided.contains(name))
                     .filter(name -> request.isActive() || variables.containsKey(name))
-                    .forEach(name -> values.putIfAbsent(name,
-                            variables.getOrDefault(name, SampleValues.ofVariable(name))));
+                    .forEach(name -> values.computeIfAbsent(name,
+                            _ -> variables.getOrDefault(name, SampleValues.ofVariable(name))));
+            if (request.isActive()) {
+                provided.addAll(request.provides());
+            }
         }
         String prefix = baseUrl.isEmpty() ? "" : Placeholders.of(BASE_URL);
         return new RequestDraft(origin, values, requests.stream().map(request -> below(prefix, request)).toList());
@@ -94,18 +101,38 @@ public record RequestDraft(String origin, Map<String, String> variables, List<Dr
 
     /** Returns this draft with each request that Heddle cannot read commented out. */
     public RequestDraft withoutUnsupported() {
-        List<DraftRequest> accepted = new ArrayList<>();
+        List<DraftRequest> checked = new ArrayList<>();
+        Map<String, DraftRequest> providers = new HashMap<>();
         for (DraftRequest request : requests) {
-            accepted.add(request);
-            if (request.isActive()) {
-                Optional<String> error =
-                        with(accepted).withOnlyNeededVariables().error().or(request.message()::ambiguity);
-                if (error.isPresent()) {
-                    accepted.set(accepted.size() - 1, request.commentedOut(error.get()));
-                }
+            Optional<String> error = request.isActive()
+                    ? isolated(request, providers).error().or(request.message()::ambiguity)
+                    : Optional.empty();
+            checked.add(error.map(request::commentedOut).orElse(request));
+            if (checked.getLast().isActive()) {
+                request.provides().forEach(name -> providers.put(name, request));
             }
         }
-        return with(accepted).withOnlyNeededVariables();
+        return with(checked).withOnlyNeededVariables();
+    }
+
+    /**
+     * Returns the smallest draft in which a request means the same as here.
+     *
+     * @param providers the last earlier request that sets each variable
+     */
+    private RequestDraft isolated(DraftRequest request, Map<String, DraftRequest> providers) {
+        Map<String, String> values = new LinkedHashMap<>();
+        List<DraftRequest> needed = new ArrayList<>();
+        for (String name : needs(request)) {
+            if (variables.containsKey(name)) {
+                values.put(name, variables.get(name));
+            }
+            if (providers.containsKey(name)) {
+                needed.add(providers.get(name).onlyProviding(name));
+            }
+        }
+        needed.add(request);
+        return new RequestDraft("", values, needed);
     }
 
     private RequestDraft withOnlyNeededVariables() {

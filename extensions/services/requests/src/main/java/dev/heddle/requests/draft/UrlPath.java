@@ -3,7 +3,6 @@ package dev.heddle.requests.draft;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The segments of a request's path, and what they suggest about the request. */
@@ -11,19 +10,31 @@ public record UrlPath(List<String> segments) {
     /** Matches a number, a UUID or an id of MongoDB. */
     static final String LITERAL_ID = "\\d+|\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\p{XDigit}{24}";
 
+    private static final int MAX_SEGMENTS = 100;
+    private static final int MAX_LENGTH = 2_000;
+    private static final Pattern ID = Pattern.compile(LITERAL_ID);
+    private static final Pattern END_OF_PATH = Pattern.compile("[?#]");
     private static final Pattern LOGIN = Pattern.compile(
             "log-?in|sign-?in|authenticate|authentication|auth|tokens?|sessions?|access-?token|generate-?token");
     private static final Pattern REGISTRATION = Pattern.compile("register|registration|sign-?up");
     private static final Pattern LOGOUT = Pattern.compile("log-?out|sign-?out|log-?off|revoke.*");
 
     public static UrlPath of(String target) {
-        String path = target.replaceFirst("(?s)[?#].*", "");
+        String path = END_OF_PATH.split(target, 2)[0];
         return new UrlPath(Stream.of(path.split("/")).filter(segment -> !segment.isEmpty()).toList());
+    }
+
+    /** @throws IllegalArgumentException if this path is far longer than any real one */
+    public void checkLength() {
+        if (size() > MAX_SEGMENTS || text().length() > MAX_LENGTH) {
+            throw new IllegalArgumentException("the path %.40s... has more than %d segments or %d characters; remove it"
+                    .formatted(text(), MAX_SEGMENTS, MAX_LENGTH));
+        }
     }
 
     /** Returns true if a segment stands for an id or another value. */
     public static boolean isValue(String segment) {
-        return segment.contains("{") || segment.matches(LITERAL_ID);
+        return segment.contains("{") || ID.matcher(segment).matches();
     }
 
     public int size() {
@@ -86,20 +97,6 @@ public record UrlPath(List<String> segments) {
     /** Returns the path with an asterisk for each value. */
     public List<String> shape() {
         return segments.stream().map(segment -> isValue(segment) ? "*" : segment).toList();
-    }
-
-    /** Returns true if this path has the shape of another, or begins with it. */
-    public boolean startsLike(UrlPath other) {
-        return size() >= other.size() && first(other.size()).shape().equals(other.shape());
-    }
-
-    /** Returns true if a route's path accepts this one, and has a word in common with it. */
-    boolean fits(UrlPath route) {
-        if (size() != route.size() || route.segments.stream().allMatch(UrlPath::isValue)) {
-            return false;
-        }
-        return IntStream.range(0, size())
-                .allMatch(i -> route.segments.get(i).contains("{") || route.segments.get(i).equals(segments.get(i)));
     }
 
     String text() {
