@@ -1,6 +1,7 @@
 package dev.heddle.harness.schedule;
 
 import dev.heddle.harness.support.text.Escapes;
+import dev.heddle.harness.support.text.Excerpt;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,9 @@ final class HeaderFormat {
     }
 
     private static void entry(StringBuilder out, String key, String value) {
-        out.append(key).append(": ").append(Escapes.escape(value)).append('\n');
+        // After a single word, a number sign would begin a comment.
+        String escaped = Escapes.escape(value).replaceFirst("^([^ #]++ ++)#(?![0-9])", "$1\\\\u0023");
+        out.append(key).append(": ").append(escaped).append('\n');
     }
 
     private static void words(StringBuilder out, String key, Stream<String> words) {
@@ -63,9 +66,13 @@ final class HeaderFormat {
         }
     }
 
-    /** Returns the text with its spaces escaped. */
+    /** Returns the text with its spaces escaped, and a number sign that would begin a comment. */
     private static String word(String text) {
-        return Escapes.escape(text).replace(" ", "\\u0020");
+        return Escapes.escape(text).replace(" ", "\\u0020").replaceFirst("^#", "\\\\u0023");
+    }
+
+    boolean hasRequired() {
+        return lines.keySet().containsAll(REQUIRED);
     }
 
     void line(String line, int number) throws ScheduleException {
@@ -77,7 +84,8 @@ final class HeaderFormat {
         String written = line.substring(0, colon);
         String key = FormerWords.current(written);
         if (!REQUIRED.contains(key) && !OPTIONAL.contains(key)) {
-            throw new ScheduleException(file, number, "unknown header '" + written + "'; known headers: "
+            throw new ScheduleException(file, number,
+                    "unknown header '" + Excerpt.ofValue(written) + "'; known headers: "
                     + String.join(", ", REQUIRED) + ", " + String.join(", ", OPTIONAL));
         }
         // Use trim() rather than strip(): Unicode whitespace is not escaped, so it must be preserved.

@@ -2,12 +2,13 @@ package dev.heddle.harness.schedule;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
  * The provenance of a schedule file, as stated in its {@code origin} header. The claim {@code found} is
- * followed by a checksum of the other headers and the events, so it becomes invalid when the file is edited.
+ * followed by a checksum of the other headers and the events, so it becomes invalid when they are edited.
  */
 public enum ScheduleOrigin {
     /** A search found the schedule, and only Heddle's minimizer may have changed it. */
@@ -33,24 +34,28 @@ public enum ScheduleOrigin {
 
     /** Returns a schedule's origin, after verifying its checksum. */
     public static ScheduleOrigin of(String text) {
-        ScheduleOrigin stated = text.lines().takeWhile(line -> !line.isEmpty()).filter(line -> line.startsWith(PREFIX))
-                .findFirst().map(line -> parse(line.substring(PREFIX.length()).trim())).orElse(WRITTEN);
-        return stated == FOUND && text.lines().noneMatch(FOUND.line(text)::equals) ? EDITED : stated;
+        return ScheduleLines.of(text).origin();
     }
 
     /** @throws IllegalArgumentException if the value of the header names no origin */
     static ScheduleOrigin parse(String value) {
-        String stated = value.replaceFirst("^found [0-9a-f]{8}$", FOUND.words);
-        return Stream.of(values()).filter(origin -> origin.words.equals(stated)).findFirst().orElseThrow(
-                () -> new IllegalArgumentException(
-                        "unknown origin '" + value + "'; expected '" + EDITED.words + "' or '" + WRITTEN.words + "'"));
+        return find(value).orElseThrow(() -> new IllegalArgumentException(
+                "unknown origin '" + value + "'; expected '" + EDITED.words + "' or '" + WRITTEN.words + "'"));
     }
 
-    /** Returns the header line for a schedule's text. */
-    String line(String text) {
+    static Optional<ScheduleOrigin> find(String value) {
+        String stated = value.replaceFirst("^found [0-9a-f]{8}$", FOUND.words);
+        return Stream.of(values()).filter(origin -> origin.words.equals(stated)).findFirst();
+    }
+
+    /** Returns the value of the header, given a schedule's lines without comments and blank lines. */
+    String value(Stream<String> lines) {
+        if (this != FOUND) {
+            return words;
+        }
         CRC32 checksum = new CRC32();
-        text.lines().filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.startsWith(PREFIX))
+        lines.filter(line -> !line.startsWith(PREFIX))
                 .forEach(line -> checksum.update((line + "\n").getBytes(StandardCharsets.UTF_8)));
-        return PREFIX + words + (this == FOUND ? " " + HexFormat.of().toHexDigits((int) checksum.getValue()) : "");
+        return words + " " + HexFormat.of().toHexDigits((int) checksum.getValue());
     }
 }

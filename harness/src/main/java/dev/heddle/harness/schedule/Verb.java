@@ -15,6 +15,7 @@ public record Verb(Form form, BiFunction<Form, String, Event> reader) {
     }
 
     public String word() {
-        return form.example().split(" ")[0];
+        int space = form.example().indexOf(' ');
+        return space < 0 ? form.example() : form.example().substring(0, space);
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.support.file.InputTextException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -35,7 +36,7 @@ class ScheduleErrorsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"hello", "heddle-schedule", "heddle-schedule one", "Heddle-schedule 1", "' heddle-schedule 1'"})
+    @CsvSource({"hello", "heddle-schedule", "heddle-schedule one", "Heddle-schedule 1", "heddle-schedule 1 2"})
     void wrongFirstLine(String first) {
         refused(first + "\n\n", "1: not a schedule: the first line must be 'heddle-schedule 1'");
     }
@@ -137,14 +138,24 @@ class ScheduleErrorsTest {
 
     @Test
     void aLineOfMoreThanAMebibyte() throws ScheduleException {
-        String most = "command c1 -> n1 " + "x".repeat(ScheduleFormat.MAX_LINE - "command c1 -> n1 ".length());
+        String most = "command c1 -> n1 " + "x".repeat(ScheduleParser.MAX_LINE - "command c1 -> n1 ".length());
         assertEquals(1, ScheduleFormat.parse(HEAD + "\n" + most + "\n", "a", Faults.VOCABULARY).events().size());
         refused(HEAD + "\n" + most + "x\n", "7: the line is longer than 1 MiB");
     }
 
     @Test
-    void aNulByte() {
-        refused(HEAD + "\ncommand c1 -> n1 a\0b\n", "7: unexpected NUL byte");
+    void aNulByte(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("a.schedule"), HEAD + "\ncommand c1 -> n1 a\0b\n");
+        String message = assertThrows(InputTextException.class, () -> ScheduleFormat.read(file, Faults.VOCABULARY))
+                .getMessage();
+        assertTrue(message.startsWith(file + ":7: unexpected NUL byte"), message);
+    }
+
+    @Test
+    void moreEventsThanTheHeapCanReplay() {
+        ScheduleParser parser = new ScheduleParser(HEAD + "\n" + "boot n1\n".repeat(513), "a", Faults.VOCABULARY);
+        assertEquals("a:519: the schedule has more than 512 events, which is too many for a heap of 1 MiB; shorten it,"
+                + " or raise -Xmx", assertThrows(ScheduleException.class, () -> parser.parse(1 << 20)).getMessage());
     }
 
     @Test
@@ -153,17 +164,17 @@ class ScheduleErrorsTest {
         bytes.writeBytes((HEAD + "\nboot n1\ncommand c1 -> n1 é").getBytes(StandardCharsets.ISO_8859_1));
         bytes.writeBytes("\n".getBytes(StandardCharsets.UTF_8));
         Path file = Files.write(directory.resolve("a.schedule"), bytes.toByteArray());
-        String message = assertThrows(ScheduleException.class, () -> ScheduleFormat.read(file, Faults.VOCABULARY))
+        String message = assertThrows(InputTextException.class, () -> ScheduleFormat.read(file, Faults.VOCABULARY))
                 .getMessage();
-        assertEquals(file + ":8: not a schedule: invalid UTF-8", message);
+        assertEquals(file + ":8: the byte 0xe9 is not valid UTF-8; save the file as UTF-8", message);
     }
 
     @Test
     void aCharacterThatIsCutAtTheEnd(@TempDir Path directory) throws IOException {
         Path file = Files.write(directory.resolve("a.schedule"), new byte[] {'h', '\n', (byte) 0xe6, (byte) 0xbc});
-        String message = assertThrows(ScheduleException.class, () -> ScheduleFormat.read(file, Faults.VOCABULARY))
+        String message = assertThrows(InputTextException.class, () -> ScheduleFormat.read(file, Faults.VOCABULARY))
                 .getMessage();
-        assertEquals(file + ":2: not a schedule: invalid UTF-8", message);
+        assertEquals(file + ":2: the byte 0xe6 is not valid UTF-8; save the file as UTF-8", message);
     }
 
     @Test
@@ -172,9 +183,9 @@ class ScheduleErrorsTest {
         try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
             sparse.setLength((256L << 20) + 1);
         }
-        String message = assertThrows(ScheduleException.class, () -> ScheduleFormat.read(file, Faults.VOCABULARY))
+        String message = assertThrows(InputTextException.class, () -> ScheduleFormat.read(file, Faults.VOCABULARY))
                 .getMessage();
-        assertEquals(file + ":1: the file is larger than 256 MiB", message);
+        assertEquals(file + ": the file is larger than the limit of 256 MiB; shorten or split it", message);
     }
 
     @Test

@@ -88,7 +88,7 @@ abstract sealed class RenderCommand extends Subcommand {
     }
 
     private Replayed replay(ScheduleFile source) {
-        String name = Path.of(file).getFileName().toString().replaceFirst("\\.schedule$", "");
+        String name = ScheduleFile.stem(Path.of(file).getFileName().toString());
         try (ResolvedTarget target = environment().open(source.schedule().header(), classPath)) {
             status().begins("replaying " + name);
             Replay.Result result = source.followed(() -> target.record(source.schedule()));

@@ -5,6 +5,7 @@ import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.harness.support.text.InertText;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.schedule.ScheduleFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -39,7 +40,7 @@ final class TextFile {
         if (output.toAbsolutePath().normalize().equals(input.toAbsolutePath().normalize())) {
             return true;
         }
-        return Files.exists(output) && output.toString().endsWith(".schedule");
+        return Files.exists(output) && ScheduleFile.hasExtension(output.toString());
     }
 
     /** Writes a file completely or not at all. */

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * @param methods the application's methods on the caller's stack, innermost first
  */
 public record CallId(Route route, int occurrence, String request, List<String> methods) {
-    private static final Pattern LINE = Pattern.compile("(?<caller>\\S+)(?: -> (?<peer>\\S+))?+ (?<purpose>.+?)"
+    private static final Pattern LINE = Pattern.compile("(?s)(?<caller>\\S+)(?: -> (?<peer>\\S+))?+ (?<purpose>.+?)"
             + " #(?<occurrence>[1-9][0-9]{0,8})(?: for (?<request>.+?))?(?: in (?<methods>\\S+))?");
 
     /**

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -86,7 +87,7 @@ public final class OutputFiles {
 
     /** Deletes all of Heddle's files from a directory except schedules, which a later search may not find again. */
     public static void deleteSummaries(Path directory) throws IOException {
-        deleteEarlier(directory, name -> !name.endsWith(".schedule"));
+        deleteEarlier(directory, name -> !name.toLowerCase(Locale.ROOT).endsWith(".schedule"));
     }
 
     /** Returns true if an existing file begins with one of Heddle's signatures. */

@@ -2,20 +2,17 @@ package dev.heddle.runner.schedule;
 
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.InputText;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -27,8 +24,8 @@ import java.util.stream.Stream;
  * @param target selects schedules by target name
  */
 public record RegressionSchedules(Path directory, Predicate<String> target) {
-    private static final String SUFFIX = ".schedule";
-    private static final byte[] FIRST_WORD = (ScheduleFormat.MAGIC + " ").getBytes(StandardCharsets.UTF_8);
+    /** The part of a file that is read to recognize it, which leaves room for long comments and headers. */
+    private static final int BEGINNING_BYTES = 1 << 20;
 
     /**
      * Returns the schedules that name a selected target or no target, sorted by path. Follows symbolic links.
@@ -80,22 +77,14 @@ public record RegressionSchedules(Path directory, Predicate<String> target) {
 
     /** Returns true for a file that is named like a schedule, or that begins like one, such as x.schedule.txt. */
     private static boolean isSchedule(Path file) throws IOException {
-        if (file.toString().toLowerCase(Locale.ROOT).endsWith(SUFFIX)) {
-            return true;
-        }
-        try (InputStream in = Files.newInputStream(file)) {
-            return Arrays.equals(FIRST_WORD, in.readNBytes(FIRST_WORD.length));
-        }
+        return ScheduleFile.hasExtension(file.toString())
+                || ScheduleFormat.isSchedule(InputText.beginning(file, BEGINNING_BYTES));
     }
 
     /** Returns the target that a schedule names, without parsing its events. */
     public static Optional<String> targetOf(Path file) {
         try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines()
-                    .takeWhile(line -> !line.isEmpty())
-                    .filter(line -> line.startsWith("target:"))
-                    .map(line -> line.substring("target:".length()).strip())
-                    .findFirst();
+            return ScheduleFormat.targetOf(InputText.beginning(file, BEGINNING_BYTES));
         } catch (IOException e) {
             throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
         }

@@ -7,7 +7,10 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
+import dev.heddle.harness.schedule.ScheduleText;
 import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.InputText;
+import dev.heddle.harness.support.file.InputTextException;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.UsageException;
@@ -15,18 +18,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A schedule file with the line number of each event.
+ * A schedule file.
  *
  * @param name the file, as the user named it
- * @param lines the 1-based line number of each event
+ * @param schedule the schedule to replay, whose header may differ from the file's
  */
-public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, ScheduleOrigin origin) {
+public record ScheduleFile(String name, Schedule schedule, ScheduleText source) {
     /** Reads a schedule file. An unreadable file causes a {@link UsageException}. */
     public static ScheduleFile read(String name) {
         try {
@@ -37,10 +39,10 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
                 throw new UsageException("'" + name + "' is not a file; specify a schedule, such as "
                         + path.resolve("found.schedule"));
             }
-            Schedule schedule = ScheduleFormat.read(path, Faults.VOCABULARY);
-            String text = Files.readString(path);
-            return new ScheduleFile(name, schedule, linesOfEvents(text.lines().toList()), ScheduleOrigin.of(text));
-        } catch (ScheduleException e) {
+            String text = InputText.read(path, name, ScheduleFormat.MAX_MEBIBYTES);
+            ScheduleText source = ScheduleFormat.parseText(text, name, Faults.VOCABULARY);
+            return new ScheduleFile(name, source.schedule(), source);
+        } catch (ScheduleException | InputTextException e) {
             throw new UsageException(e);
         } catch (IOException e) {
             throw new UsageException("cannot read '" + name + "': " + FileErrors.words(e), e);
@@ -49,9 +51,17 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
 
     /** Returns the file to which Heddle has just written a schedule, without reading it. */
     public static ScheduleFile of(Path file, Schedule schedule) {
-        String text = ScheduleFormat.write(schedule);
-        return new ScheduleFile(file.toString(), schedule, linesOfEvents(text.lines().toList()),
-                ScheduleOrigin.of(text));
+        return new ScheduleFile(file.toString(), schedule, ScheduleText.of(schedule));
+    }
+
+    /** Returns true if a file name has the extension of a schedule, in upper or lower case. */
+    public static boolean hasExtension(String name) {
+        return !stem(name).equals(name);
+    }
+
+    /** Returns a file name without the extension of a schedule. */
+    public static String stem(String name) {
+        return name.replaceFirst("(?i)\\.schedule$", "");
     }
 
     /** Returns the path that a user has named. An invalid path causes a {@link UsageException}. */
@@ -85,7 +95,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
     public static @Nullable Schedule orTarget(List<String> targets, String name, boolean ownTargets) {
         if (targets.contains(name)) {
             return null;
-        } else if (name.endsWith(".schedule") || name.contains("/") || Files.isRegularFile(Path.of(name))) {
+        } else if (hasExtension(name) || name.contains("/") || Files.isRegularFile(Path.of(name))) {
             return read(name).schedule();
         } else if (!ownTargets && !name.contains(".")) {
             throw new UsageException(Nearest.unknown("target or schedule", name, targets)
@@ -108,15 +118,8 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
         }
     }
 
-    private static List<Integer> linesOfEvents(List<String> text) {
-        List<Integer> lines = new ArrayList<>();
-        int first = text.indexOf("") + 1;
-        for (int i = first; i < text.size(); i++) {
-            if (!text.get(i).isEmpty() && !text.get(i).startsWith("#")) {
-                lines.add(i + 1);
-            }
-        }
-        return lines;
+    public ScheduleOrigin origin() {
+        return source.origin();
     }
 
     public Path path() {
@@ -124,12 +127,12 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
     }
 
     public ScheduleFile withHeader(Header header) {
-        return new ScheduleFile(name, new Schedule(header, schedule.events()), lines, origin);
+        return new ScheduleFile(name, new Schedule(header, schedule.events()), source);
     }
 
     /** Returns the line number of an event; both are 1-based. */
     public int line(int event) {
-        return lines.get(event - 1);
+        return source.eventLines().get(event - 1);
     }
 
     /** Returns the location of an event as {@code file:line}. */

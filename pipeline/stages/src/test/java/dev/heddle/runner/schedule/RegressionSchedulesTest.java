@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +34,16 @@ class RegressionSchedulesTest {
         Path file = Files.writeString(corpus.resolve("a.schedule"), "heddle-schedule 2\ntarget: Shop#zählt\n");
         assertEquals(List.of(file),
                 new RegressionSchedules(corpus, new ScenarioName("Shop", "zählt")::isNamedBy).schedules());
+    }
+
+    @Test
+    void findsAScheduleAsAnEditorHasSavedIt(@TempDir Path directory) throws IOException {
+        String text = "\uFEFF# A licence\r\n\r\n heddle-schedule\t2 \r\n\r\n  target:\tShop # the shop\r\n";
+        Path upperCase = Files.writeString(directory.resolve("A.SCHEDULE"), text, StandardCharsets.UTF_16LE);
+        Path renamed = Files.writeString(directory.resolve("b.schedule.txt"), text, StandardCharsets.UTF_16BE);
+        Files.writeString(directory.resolve("c.schedule"), text.replace("Shop", "Bank"), StandardCharsets.UTF_16LE);
+
+        assertEquals(List.of(upperCase, renamed), new RegressionSchedules(directory, "Shop"::equals).schedules());
     }
 
     private static List<Path> allIn(Path directory) {
