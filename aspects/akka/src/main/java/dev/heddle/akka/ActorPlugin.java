@@ -39,6 +39,9 @@ public final class ActorPlugin implements Plugin {
             return settings.get();
         } catch (ConfigException e) {
             throw new IllegalArgumentException("Akka's configuration cannot be read: " + e.getMessage(), e);
+        } catch (StackOverflowError e) {
+            throw new IllegalArgumentException("Akka's configuration cannot be read: it is nested too deeply; flatten"
+                    + " application.conf, or the scenario's config", e);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.heddle.runner.result.MergedTests;
 import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.result.SuiteSummary;
 import dev.heddle.runner.result.TestPolicy;
+import dev.heddle.runner.schedule.RegressionSchedules;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
@@ -47,7 +48,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     private static final Pattern NOT_REPLAYED =
             Pattern.compile("(?i)(heddle|maven|aether|style)\\..*|(it\\.)?test|.*(password|secret|token|key).*");
 
-    private static final Pattern TEST_CLASS = Pattern.compile("(?m)^target: test:([^#\\s]+)");
+    private static final Pattern TEST_CLASS = Pattern.compile("^test:([^#\\s]+)");
     private static final Pattern SOURCE = Pattern.compile(".*\\.(java|scala|kt|groovy)");
 
     @Inject
@@ -313,8 +314,8 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             return true;
         }
         // A file that is missing or names no test matches every module, so that the error is reported.
-        String text = Files.isRegularFile(file) ? Files.readString(file) : "";
-        Optional<String> testClass = TEST_CLASS.matcher(text).results().map(match -> match.group(1)).findFirst();
+        String target = Files.isRegularFile(file) ? RegressionSchedules.targetOf(file).orElse("") : "";
+        Optional<String> testClass = TEST_CLASS.matcher(target).results().map(match -> match.group(1)).findFirst();
         return testClass.map(this::hasTestClass).orElse(true);
     }
 

@@ -43,7 +43,12 @@ final class EmptyCluster {
 
     static Scenario scenario(Setup setup) {
         String config = setup.option("config", "HOCON", "settings for the cluster, see --config; none", "");
-        Config settings = parse(config);
+        Config settings;
+        try {
+            settings = parse(config);
+        } catch (StackOverflowError e) {
+            throw new IllegalArgumentException("the option 'config' is nested too deeply; flatten its settings", e);
+        }
         checkResolver(settings);
         return Actors
                 .cluster(setup.nodes(2),

@@ -1,10 +1,10 @@
 package dev.heddle.postgres;
 
+import dev.heddle.harness.support.file.InputText;
+import dev.heddle.harness.support.file.InputTextException;
 import dev.heddle.jvm.thread.Unsimulated;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  * @param settings {@code postgresql.conf} entries; those that {@linkplain #isFixed are fixed} are ignored
  */
 public record DatabaseSetup(String database, Credentials owner, List<String> scripts, Map<String, String> settings) {
+    private static final int MAX_SCRIPT_MEBIBYTES = 256;
+
     /**
      * A superuser's credentials.
      *
@@ -46,13 +48,16 @@ public record DatabaseSetup(String database, Credentials owner, List<String> scr
     /**
      * Returns the text of a resource, or else of a real file.
      *
-     * @throws IllegalArgumentException if neither exists
+     * @throws IllegalArgumentException if neither exists, or if it is not text
      */
     public static String readScript(String name, ClassLoader loader) {
         return Unsimulated.call(() -> {
             try (InputStream resource = loader.getResourceAsStream(name.replaceFirst("^(classpath:)?/?", ""))) {
-                return new String(resource != null ? resource.readAllBytes() : Files.readAllBytes(Path.of(name)),
-                        StandardCharsets.UTF_8);
+                return resource != null
+                        ? InputText.read(resource, name, MAX_SCRIPT_MEBIBYTES)
+                        : InputText.read(Path.of(name), MAX_SCRIPT_MEBIBYTES);
+            } catch (InputTextException e) {
+                throw new IllegalArgumentException(e.getMessage(), e);
             } catch (IOException e) {
                 throw new IllegalArgumentException("cannot read the SQL script '" + name + "'; specify a classpath"
                         + " resource, or a file relative to the working directory", e);

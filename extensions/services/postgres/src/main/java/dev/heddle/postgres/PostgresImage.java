@@ -1,5 +1,7 @@
 package dev.heddle.postgres;
 
+import dev.heddle.harness.support.file.InputText;
+import dev.heddle.harness.support.file.InputTextException;
 import dev.heddle.harness.support.library.ProjectSettings;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.process.SimulatedProcess;
@@ -7,7 +9,6 @@ import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.system.container.ContainerImage;
 import dev.heddle.system.container.LocalServer;
 import dev.heddle.system.container.SimulatedContainer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -115,11 +116,19 @@ final class PostgresImage implements ContainerImage, LocalServer {
                 .forEach(image -> scripts.add("CREATE EXTENSION " + image.substring(image.indexOf('/') + 1)));
         container.spec().files().forEach((path, bytes) -> {
             if (path.matches(SCRIPTS + "[^/]+\\.sql")) {
-                scripts.add(new String(bytes, StandardCharsets.UTF_8));
+                scripts.add(textOf(bytes, path));
             } else if (!path.matches(SCRIPTS + "(\\..*|.*\\.md)?")) {
                 throw container.unsupported("the file " + path, "use only *.sql files in " + SCRIPTS);
             }
         });
         return scripts;
+    }
+
+    private static String textOf(byte[] script, String path) {
+        try {
+            return InputText.decode(script, path);
+        } catch (InputTextException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 }

@@ -12,8 +12,9 @@ import java.nio.charset.StandardCharsets;
  * A filter for text that a terminal or a CI server must only display. It replaces each character that would start a
  * command with its Unicode escape, which has the same meaning in JSON and in a schedule.
  *
- * <p>These are the control characters other than the tab and the line feed, the second colon of a line that starts
- * with {@code ::}, and the bracket in {@code ##[} or {@code ##word[}. Carriage returns are dropped.
+ * <p>These are the control characters other than the tab and the line feed, the {@link BidiControls}, the second colon
+ * of a line that starts with {@code ::}, and the bracket in {@code ##[} or {@code ##word[}. Carriage returns are
+ * dropped.
  */
 public final class InertText {
     private enum LineStart {
@@ -62,7 +63,7 @@ public final class InertText {
             case '\n', '\t' -> false;
             case ':' -> lineStart == LineStart.AFTER_COLON;
             case '[' -> marker == Marker.AFTER_HASHES || marker == Marker.IN_WORD;
-            default -> Character.isISOControl(next);
+            default -> Character.isISOControl(next) || BidiControls.includes(next);
         };
     }
 

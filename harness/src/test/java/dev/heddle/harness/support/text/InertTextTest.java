@@ -36,4 +36,9 @@ class InertTextTest {
         }
         assertEquals(InertText.of(HOSTILE) + "😀", printed.toString(StandardCharsets.UTF_8));
     }
+
+    @Test
+    void bidirectionalControlsAreEscapedButRightToLeftTextStays() {
+        assertEquals("שלום\\u202e\\u2066\\u061c\\u200f", InertText.of("שלום\u202e\u2066\u061c\u200f"));
+    }
 }

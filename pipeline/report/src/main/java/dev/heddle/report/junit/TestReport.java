@@ -1,6 +1,7 @@
 package dev.heddle.report.junit;
 
 import dev.heddle.harness.support.file.OutputFiles;
+import dev.heddle.harness.support.text.BidiControls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,8 +113,8 @@ public record TestReport(String name, List<Case> cases) {
 
     /** Escapes text for XML. Illegal characters become question marks. */
     private static String escaped(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;")
-                .replace("\n", "&#10;").replace("\t", "&#9;")
+        return BidiControls.escape(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
+                .replace("\"", "&quot;").replace("\n", "&#10;").replace("\t", "&#9;")
                 .replaceAll("[^\\x20-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]", "?");
     }
 }

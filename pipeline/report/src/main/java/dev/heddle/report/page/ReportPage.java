@@ -2,6 +2,7 @@ package dev.heddle.report.page;
 
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.schedule.Verb;
+import dev.heddle.harness.support.text.BidiControls;
 import dev.heddle.report.json.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +59,7 @@ public record ReportPage(List<RecordedExecution> executions, String replay, Stri
         return Document.filled("page.html", Map.of(
                 "@policy@", Document.policy(script, style),
                 "@style@", style,
-                "@data@", data.toString(),
+                "@data@", BidiControls.escapeWithinJson(data.toString()),
                 "@script@", script));
     }
 }

@@ -95,4 +95,11 @@ class ReportPageTest {
     void requiresAtLeastOneExecution() {
         assertThrows(IllegalArgumentException.class, () -> new ReportPage(List.of(), "", null));
     }
+
+    @Test
+    void bidirectionalControlsAreShownAsEscapes() {
+        String page = page("a\u202eb");
+        assertFalse(page.contains("\u202e"));
+        assertTrue(page.contains("a\\\\u202eb"));
+    }
 }

@@ -50,4 +50,9 @@ class SummaryPageTest {
         assertTrue(page.contains("<a href=\"&amp;&quot;\"><code>&amp;&quot;</code></a>"), page);
         assertEquals(1, page.split("<table", -1).length - 1);
     }
+
+    @Test
+    void bidirectionalControlsAreShownAsEscapes() {
+        assertTrue(page(Map.of(), new Result("failed", "a", null, "n1\u202e", "", List.of())).contains("n1\\u202e"));
+    }
 }

@@ -3,6 +3,7 @@ package dev.heddle.runner.save;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.search.FailureSignature;
 import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.InputText;
 import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.ResolvedTarget;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +44,10 @@ public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> ent
     /** The name of the entry that applies to each existing test. */
     public static final String ALL_TESTS = "all tests";
 
+    private static final int MAX_MEBIBYTES = 256;
     private static final String INDENT = "    ";
     private static final String FAILURE = "  fails with ";
+    private static final Pattern LAST_LINE_BREAKS = Pattern.compile("(?<![\\r\\n])[\\r\\n]++\\z");
     private static final String HEADING = """
             # Tests and scenarios whose listed failures do not fail the build. Any other failure still does.
             # In a source location, +N counts from the method's first line.
@@ -65,47 +69,23 @@ public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> ent
 
         private String text() {
             return failures.stream().map(failure -> FAILURE + failure + "\n").collect(Collectors.joining())
-                    + schedule.strip().indent(INDENT.length()).replaceAll("(?m)^ +$", "");
+                    + LAST_LINE_BREAKS.matcher(schedule).replaceFirst("").indent(INDENT.length())
+                            .replaceAll("(?m)^ +$", "");
         }
     }
 
     /**
      * Reads a file, which need not exist.
      *
-     * @throws UsageException if the file is unreadable
+     * @throws UsageException if the file is unreadable or malformed
      */
     public static AcceptedFailures read(Path file, boolean growing) {
-        SortedMap<String, Entry> entries = new TreeMap<>();
         try {
-            String name = null;
-            List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
-            for (int i = 0; i < lines.size(); i++) {
-                String line = lines.get(i);
-                Entry entry = name == null ? null : entries.get(name);
-                if (line.strip().startsWith(AcceptingLine.START)) {
-                    AcceptingLine accepting = acceptingLine(line, file + ":" + (i + 1));
-                    entries.put(accepting.subject(), entries.getOrDefault(accepting.subject(), Entry.EMPTY)
-                            .with(List.of(accepting.signature())));
-                } else if (entry != null && line.startsWith(FAILURE)) {
-                    entries.put(name, entry.with(List.of(line.substring(FAILURE.length()).strip())));
-                } else if (entry != null && (line.isBlank() || line.startsWith(INDENT))) {
-                    entries.put(name,
-                            new Entry(entry.failures, entry.schedule + line.replaceFirst("^" + INDENT, "") + "\n"));
-                } else if (!line.isBlank() && !line.startsWith("#")) {
-                    name = line.strip();
-                    // After a Git merge, a name may appear twice. Keep all its signatures and its last schedule.
-                    entries.put(name, new Entry(entries.getOrDefault(name, Entry.EMPTY).failures, ""));
-                }
-            }
+            String text = Files.exists(file) ? InputText.read(file, MAX_MEBIBYTES) : "";
+            return new AcceptedFailures(file, AcceptedFailuresParser.parse(text, file.toString()), growing);
         } catch (IOException e) {
-            throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
+            throw new UsageException(FileErrors.reading(file, e), e);
         }
-        return new AcceptedFailures(file, entries, growing);
-    }
-
-    private static AcceptingLine acceptingLine(String line, String location) {
-        return AcceptingLine.parse(line).orElseThrow(() -> new UsageException(location + ": expected "
-                + new AcceptingLine("NAME", "SIGNATURE") + "; copy the whole line that Heddle has printed"));
     }
 
     static String key(String name) {
@@ -148,7 +128,7 @@ public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> ent
     public List<Schedule> schedules() {
         return entries.entrySet().stream().filter(entry -> hasSchedule(entry.getKey()))
                 .map(entry -> ScheduleFile.parse(file + ", the schedule of " + entry.getKey(),
-                        entry.getValue().schedule.strip() + "\n"))
+                        entry.getValue().schedule + "\n"))
                 .toList();
     }
 
@@ -197,14 +177,19 @@ public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> ent
             if (updated.isEmpty() && !Files.exists(file)) {
                 return "there are no failures to accept, so " + file + " was not written";
             }
-            StringBuilder text = new StringBuilder(HEADING);
-            updated.forEach((name, entry) -> text.append("\n").append(name).append("\n").append(entry.text()));
             Files.createDirectories(file.toAbsolutePath().getParent());
-            WholeFile.write(file, text.toString());
+            WholeFile.write(file, text(updated));
             long count = updated.values().stream().mapToLong(entry -> entry.failures.size()).sum();
             return file + " now lists " + Quantity.of(count, "accepted failure") + "; commit the file";
         } catch (IOException e) {
             throw new UsageException("cannot write " + file + ": " + FileErrors.words(e), e);
         }
+    }
+
+    /** Returns the contents of a file with these entries. */
+    static String text(SortedMap<String, Entry> entries) {
+        StringBuilder text = new StringBuilder(HEADING);
+        entries.forEach((name, entry) -> text.append("\n").append(name).append("\n").append(entry.text()));
+        return text.toString();
     }
 }

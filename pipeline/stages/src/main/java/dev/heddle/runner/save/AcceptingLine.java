@@ -16,7 +16,7 @@ public record AcceptingLine(String subject, String signature) {
     static final String START = ".accepts(";
 
     private static final Pattern LINE =
-            Pattern.compile("\\.accepts\\(\"((?:[^\"\\\\]++|\\\\[\"\\\\])*+)\"\\);?\\s*//(.+)");
+            Pattern.compile("(?s)\\.accepts\\(\\s*\"((?:[^\"\\\\]++|\\\\[\"\\\\])*+)\"\\s*\\);?\\s*//(.+)");
 
     /** Returns the sentence that introduces such lines for a scenario, given a noun phrase for the findings. */
     public static String advice(String finding) {

@@ -119,7 +119,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
         }
         bounds.forEach(bound -> text.append("\n**bounds**: ").append(Markdown.inline(bound)).append("\n"));
         if (!ofRun.reason().isEmpty()) {
-            text.append("\n**not passed**: ").append(ofRun.reason()).append("\n");
+            text.append("\n**not passed**: ").append(Markdown.inline(ofRun.reason())).append("\n");
         }
         return OutputFiles.write(Files.createDirectories(out).resolve(MARKDOWN), text.toString());
     }

@@ -2,11 +2,13 @@ package dev.heddle.runner.save;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,5 +44,19 @@ class AcceptedFailuresTest {
 
         assertEquals(file + ":2: expected .accepts(\"SIGNATURE\") // NAME; copy the whole line that Heddle has printed",
                 assertThrows(UsageException.class, () -> AcceptedFailures.read(file, false)).getMessage());
+    }
+
+    @Test
+    void aLineThatWouldAcceptNothingIsRefused(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve(AcceptedFailures.FILE_NAME);
+        Map<String, String> refusals = Map.of(
+                "\n  fails with in-stock\n", ":2: this failure belongs to no test or scenario",
+                "Shop\n  fail with in-stock\n", ":2: expected 'fails with SIGNATURE', but found 'fail with in-stock'",
+                "Shop\nheddle-schedule 1\n", ":2: this schedule belongs to no test");
+        for (Map.Entry<String, String> refusal : refusals.entrySet()) {
+            Files.writeString(file, refusal.getKey());
+            String message = assertThrows(UsageException.class, () -> AcceptedFailures.read(file, false)).getMessage();
+            assertTrue(message.startsWith(file + refusal.getValue()), message);
+        }
     }
 }

@@ -24,7 +24,7 @@ class SecondHashesTest {
     private Path directory;
 
     /** Returns an execution with a step in each of these seconds. */
-    private static ExecutionRecord steps(long... seconds) {
+    static ExecutionRecord steps(long... seconds) {
         Output nothing = new Output(List.of(), List.of(), List.of(), null, false);
         return new ExecutionRecord(List.of("n1"), LongStream.of(seconds)
                 .mapToObj(s -> new StepRecord(new Crash("n1"), s * 1_000_000_000, true, null, nothing, List.of()))

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param notCovered descriptions of the configuration that the text omits
  */
 record ClusterSettings(String text, List<String> notCovered) {
+    private static final int MAX_MEBIBYTES = 4;
     private static final Pattern OF_LIBRARY = Pattern.compile("(?:akka|pekko)\\.(.*)");
 
     /** The placeholder for a variable that is not set. */
@@ -44,6 +45,19 @@ record ClusterSettings(String text, List<String> notCovered) {
             throw new UsageException(
                     "--config: cannot read " + file + (file.exists() ? ": not a file" : ": no such file"));
         }
+        if (file.length() > MAX_MEBIBYTES << 20) {
+            throw new UsageException("--config " + file + " is larger than the limit of " + MAX_MEBIBYTES
+                    + " MiB; specify a file with only the cluster's settings");
+        }
+        try {
+            return parse(file, ofPekko);
+        } catch (StackOverflowError e) {
+            // Typesafe Config has no limit of its own.
+            throw new UsageException("--config " + file + " is nested too deeply; flatten its settings", e);
+        }
+    }
+
+    private static ClusterSettings parse(File file, boolean ofPekko) {
         RecordingIncluder includer = new RecordingIncluder();
         Config config;
         Config withPlaceholders;

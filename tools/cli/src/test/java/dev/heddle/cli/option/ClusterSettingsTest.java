@@ -78,4 +78,13 @@ class ClusterSettingsTest {
                         + " pekko.http.server.preview.enable-http2, pekko.remote.artery.canonical.hostname"),
                 settings.notCovered());
     }
+
+    @Test
+    void nestingIsReadUpToTheDocumentedDepthAndRefusedFarBeyondIt() throws IOException {
+        assertEquals(read(true), read(APPLICATION + "a {".repeat(100) + "}".repeat(100), true).text());
+        for (String deep : List.of("a {".repeat(20_000) + "}".repeat(20_000), "a.".repeat(20_000) + "a = 1")) {
+            String message = assertThrows(UsageException.class, () -> read(APPLICATION + deep, true)).getMessage();
+            assertTrue(message.endsWith("application.conf is nested too deeply; flatten its settings"), message);
+        }
+    }
 }

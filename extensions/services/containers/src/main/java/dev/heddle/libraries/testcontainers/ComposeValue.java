@@ -1,9 +1,10 @@
 package dev.heddle.libraries.testcontainers;
 
+import dev.heddle.harness.support.file.InputText;
+import dev.heddle.harness.support.file.InputTextException;
 import dev.heddle.jvm.thread.Carrier;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ import org.testcontainers.shaded.org.yaml.snakeyaml.resolver.Resolver;
  * @param content a map, a list, a string, or null if the value is absent
  */
 record ComposeValue(String path, Object content, ComposeVariables variables) {
+    /** The maximum size of a Compose file, and of its files of variables. */
+    static final int MAX_MEBIBYTES = 16;
     private static final int MAX_ALIASES = 1_000;
 
     /** Parses a file with the YAML library that Testcontainers includes. */
@@ -34,7 +37,9 @@ record ComposeValue(String path, Object content, ComposeVariables variables) {
         DumperOptions unused = new DumperOptions();
         Yaml yaml = new Yaml(new SafeConstructor(options), new Representer(unused), unused, options, new OnlyStrings());
         try {
-            return new ComposeValue("", yaml.load(Files.readString(file.toPath())), variables);
+            return new ComposeValue("", yaml.load(InputText.read(file.toPath(), MAX_MEBIBYTES)), variables);
+        } catch (InputTextException e) {
+            throw unsupported("a file that is not text (" + e.getMessage() + ")");
         } catch (IOException | YAMLException e) {
             throw unsupported("the YAML in " + file.getName() + " (" + e.toString().replaceAll("\\s+", " ") + ")");
         }

@@ -1,5 +1,7 @@
 package dev.heddle.libraries.testcontainers;
 
+import dev.heddle.harness.support.file.InputText;
+import dev.heddle.harness.support.file.InputTextException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,8 +20,8 @@ final class ComposeVariables {
     /** Matches each use of a dollar sign. The last alternative catches the forms that are not supported. */
     private static final Pattern REFERENCE = Pattern.compile("\\$(\\$|(?<bare>[a-zA-Z_]\\w*)"
             + "|\\{(?<braced>[a-zA-Z_]\\w*)((?<operator>:?-)(?<fallback>[^${}]*))?}|(?<other>.*))");
-    private static final Pattern ASSIGNMENT =
-            Pattern.compile("(?<name>\\w+)=(?<quote>['\"]?)(?<value>[^'\"$#\\\\\\s]*)\\k<quote>");
+    private static final Pattern ASSIGNMENT = Pattern.compile(
+            "(?<name>\\w++)\\s*+=\\s*+(?<quote>['\"]?)(?<value>[^'\"$#\\\\\\s]*+)\\k<quote>(?:\\s++#.*)?");
 
     private final Map<String, String> values = new HashMap<>();
 
@@ -38,7 +40,9 @@ final class ComposeVariables {
     static Map<String, String> read(Path file) {
         List<String> lines;
         try {
-            lines = Files.readAllLines(file);
+            lines = InputText.read(file, ComposeValue.MAX_MEBIBYTES).lines().toList();
+        } catch (InputTextException e) {
+            throw ComposeValue.unsupported("a file that is not text (" + e.getMessage() + ")");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -21,15 +21,19 @@ final class EnvironmentFiles {
     private static final String SETTINGS_KEY = "rest-client.environmentVariables";
     private static final String SHARED = "$shared";
     private static final List<String> DEFAULT_NAMES = List.of("dev", "development", "local", "default", "test");
-    private static final Pattern DOTENV_LINE = Pattern.compile("\\s*(?:export\\s+)?(?<name>[\\w.-]+)\\s*=\\s*"
-            + "(?:(?<quote>[\"'])(?<quoted>.*?)\\k<quote>|(?<bare>.*?))(?:\\s+#.*)?\\s*");
+    private static final Pattern DOTENV_LINE = Pattern.compile("(?s)(?:export\\s++)?(?<name>[\\w.-]++)\\s*+="
+            + "(?:\\s*+(?<quote>[\"'])(?<quoted>.*?)\\k<quote>|(?<bare>|.*?\\S))(?:\\s++#.*)?");
 
     /** The value of a variable. A private value comes from a place that is kept out of version control. */
     record EnvironmentValue(String text, boolean isPrivate) {}
 
+    private record FileProblem(String problem, String fix) {}
+
     private final FileSource source;
     private final SortedMap<String, Map<String, EnvironmentValue>> environments = new TreeMap<>();
-    private final List<String> malformedFiles = new ArrayList<>();
+    /** The variables of each {@code .env} file that was needed, by its path. */
+    private final Map<String, Map<String, String>> dotenvFiles = new TreeMap<>();
+    private final List<FileProblem> problems = new ArrayList<>();
     private final Optional<String> selected;
 
     EnvironmentFiles(String fileName, FileSource source, Optional<String> requested) {
@@ -68,13 +72,20 @@ final class EnvironmentFiles {
     Optional<String> dotenv(String name) {
         List<String> files = Stream.concat(Stream.of(".env"), selected.stream().map(each -> ".env." + each)).toList();
         return source.directories().stream().flatMap(directory -> files.stream().map(file -> directory + file))
-                .flatMap(path -> source.text(path).stream()).flatMap(String::lines).map(DOTENV_LINE::matcher)
-                .filter(line -> line.matches() && line.group("name").equals(name)).map(EnvironmentFiles::valueOf)
+                .flatMap(path -> Stream.ofNullable(dotenvFiles.computeIfAbsent(path, this::readDotenv).get(name)))
                 .reduce((farther, nearer) -> nearer);
     }
 
+    /** Returns the variables of a file. Other lines are skipped, because the file also serves other programs. */
+    private Map<String, String> readDotenv(String path) {
+        Map<String, String> variables = new TreeMap<>();
+        source.text(path, path).orElse("").lines().map(String::strip).map(DOTENV_LINE::matcher).filter(Matcher::matches)
+                .forEach(line -> variables.put(line.group("name"), valueOf(line)));
+        return variables;
+    }
+
     private static String valueOf(Matcher line) {
-        return line.group("quote") != null ? line.group("quoted") : line.group("bare");
+        return line.group("quote") != null ? line.group("quoted") : line.group("bare").strip();
     }
 
     private Optional<EnvironmentValue> in(String environment, String name) {
@@ -83,7 +94,8 @@ final class EnvironmentFiles {
 
     private boolean exists(String environment) {
         return environments.containsKey(environment) || source.directories().stream()
-                .anyMatch(directory -> source.text(directory + ".env." + environment).isPresent());
+                .map(directory -> directory + ".env." + environment)
+                .anyMatch(path -> source.text(path, path).isPresent());
     }
 
     private List<String> names() {
@@ -99,20 +111,26 @@ final class EnvironmentFiles {
 
     /** Reports a malformed file. This is left until a variable is needed, because the file may be unrelated. */
     private void requireWellFormed(FileLine use) {
-        if (!malformedFiles.isEmpty()) {
-            throw use.error("the environment file '" + malformedFiles.get(0) + "' is not a JSON object",
-                    "correct its syntax");
+        if (!problems.isEmpty()) {
+            throw use.error(problems.getFirst().problem(), problems.getFirst().fix());
         }
     }
 
     private Optional<Map<?, ?>> readJson(String path) {
-        String text = source.text(path).orElse("");
+        String text;
+        try {
+            text = source.text(path, path).orElse("");
+        } catch (IllegalArgumentException unreadable) {
+            problems.add(new FileProblem("cannot read an environment file", unreadable.getMessage()));
+            return Optional.empty();
+        }
         if (JsonText.parseSettings(text).orElse("") instanceof Map<?, ?> members) {
             return Optional.of(members);
         }
         boolean hasVariables = path.endsWith(SETTINGS_FILE) ? text.contains(SETTINGS_KEY) : !text.isBlank();
         if (hasVariables) {
-            malformedFiles.add(path);
+            problems.add(new FileProblem("the environment file '" + path + "' is not a JSON object",
+                    "correct its syntax, and nest at most 255 levels"));
         }
         return Optional.empty();
     }

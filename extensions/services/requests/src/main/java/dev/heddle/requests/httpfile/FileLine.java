@@ -1,7 +1,6 @@
 package dev.heddle.requests.httpfile;
 
 import dev.heddle.harness.support.text.Excerpt;
-import dev.heddle.requests.document.ByteOrderMark;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -14,7 +13,7 @@ record FileLine(String file, int number, String text) {
     private static final int MAX_QUOTED = 60;
 
     static List<FileLine> split(String file, String text) {
-        List<String> lines = ByteOrderMark.strip(text).lines().toList();
+        List<String> lines = text.lines().toList();
         return IntStream.range(0, lines.size()).mapToObj(i -> new FileLine(file, i + 1, lines.get(i))).toList();
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The derivation of labels, kinds and dependencies from the linked requests of a file. */
 final class FileRequests {
@@ -20,15 +21,15 @@ final class FileRequests {
 
     static List<FileRequest> of(ParsedFile file, List<RequestTemplate> templates, FileSecrets secrets) {
         List<RequestNames> names = namesOf(file, templates, secrets);
-        List<CapturedValue> captures = templates.stream()
+        Map<Integer, List<CapturedValue>> captures = templates.stream()
                 .flatMap(template -> TermLists.find(CapturedValue.class, template.terms()).stream()).distinct()
-                .toList();
+                .collect(Collectors.groupingBy(CapturedValue::request));
         List<FileRequest> requests = new ArrayList<>();
         for (RequestTemplate template : templates) {
             int index = requests.size();
             RequestLinks links = new RequestLinks(suppliers(template.terms(), names),
                     suppliers(credentials(template), names),
-                    captures.stream().filter(captured -> captured.request() == index).toList());
+                    List.copyOf(captures.getOrDefault(index, List.of())));
             int line = file.requests().get(index).line().number();
             requests.add(new FileRequest(line, template, names.get(index), links));
         }

@@ -1,14 +1,12 @@
 package dev.heddle.requests.httpfile;
 
+import dev.heddle.harness.support.file.InputText;
+import dev.heddle.harness.support.file.InputTextException;
 import dev.heddle.harness.support.file.ProjectDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.net.URL;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,11 +15,16 @@ import java.util.Optional;
 
 /** The surroundings of a request file: the files that it includes, and those that define its environment. */
 sealed interface FileSource {
+    /** The maximum size of each file. */
+    int MAX_MEBIBYTES = 64;
+
     /**
-     * Returns the content of a file, given its path relative to the request file. Returns nothing if there is no such
+     * Returns the text of a file, given its path relative to the request file. Returns nothing if there is no such
      * file, or if it {@linkplain #isOutside is outside}.
+     *
+     * @param name the file's name in messages
      */
-    Optional<byte[]> bytes(String path) throws IOException;
+    Optional<String> read(String path, String name) throws IOException;
 
     /** Returns true if a file's real path is not in the request file's project. */
     default boolean isOutside(String path) {
@@ -49,11 +52,13 @@ sealed interface FileSource {
     }
 
     /** Returns the text of a file, or nothing if there is none. */
-    default Optional<String> text(String path) {
+    default Optional<String> text(String path, String name) {
         try {
-            return bytes(path).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+            return read(path, name);
+        } catch (InputTextException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
         } catch (IOException e) {
-            throw new IllegalArgumentException(path + ": cannot read the file (" + e + "); check its permissions", e);
+            throw new IllegalArgumentException(name + ": cannot read the file (" + e + "); check its permissions", e);
         }
     }
 
@@ -64,11 +69,10 @@ sealed interface FileSource {
                 throw line.error("the real path of '" + path + "' is outside the project",
                         "copy the file into the project");
             }
-            byte[] bytes = bytes(path).orElseThrow(() -> line.error("cannot find the file '" + path + "'",
+            return read(path, path).orElseThrow(() -> line.error("cannot find the file '" + path + "'",
                     "specify a path relative to the request file"));
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        } catch (CharacterCodingException e) {
-            throw line.error("binary files are unsupported: '" + path + "'", "use a text file in UTF-8");
+        } catch (InputTextException e) {
+            throw line.error("cannot include " + e.getMessage(), "binary files are unsupported");
         } catch (IOException | InvalidPathException e) {
             throw line.error("cannot read the file '" + path + "' (" + e + ")", "check its name and permissions");
         }
@@ -82,9 +86,9 @@ sealed interface FileSource {
         }
 
         @Override
-        public Optional<byte[]> bytes(String path) throws IOException {
+        public Optional<String> read(String path, String name) throws IOException {
             Path file = directory.resolve(path);
-            return project.hasFile(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+            return project.hasFile(file) ? Optional.of(InputText.read(file, name, MAX_MEBIBYTES)) : Optional.empty();
         }
 
         @Override
@@ -105,15 +109,15 @@ sealed interface FileSource {
     /** A directory in a jar file. Its name is empty or ends with a slash. */
     record InArchive(ClassLoader loader, String directory) implements FileSource {
         @Override
-        public Optional<byte[]> bytes(String path) throws IOException {
+        public Optional<String> read(String path, String name) throws IOException {
             String resource = Path.of(directory + path).normalize().toString().replace('\\', '/');
             URL url = loader.getResource(resource);
             if (url != null && url.getProtocol().equals("file")) {
                 // Another entry of the classpath is a directory, which may contain links.
-                return FileSource.around(resource, loader).bytes(Path.of(resource).getFileName().toString());
+                return FileSource.around(resource, loader).read(Path.of(resource).getFileName().toString(), name);
             }
             try (InputStream content = loader.getResourceAsStream(resource)) {
-                return content == null ? Optional.empty() : Optional.of(content.readAllBytes());
+                return content == null ? Optional.empty() : Optional.of(InputText.read(content, name, MAX_MEBIBYTES));
             }
         }
     }
@@ -121,7 +125,7 @@ sealed interface FileSource {
     /** The surroundings of a text that is not in any file. */
     record Nowhere() implements FileSource {
         @Override
-        public Optional<byte[]> bytes(String path) {
+        public Optional<String> read(String path, String name) {
             return Optional.empty();
         }
     }

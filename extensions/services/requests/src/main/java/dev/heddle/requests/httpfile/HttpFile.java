@@ -30,7 +30,7 @@ public record HttpFile(String name, List<FileRequest> requests, List<String> sec
             throw new IllegalArgumentException(
                     name + ": a link leads out of the project; copy the request file into the project");
         }
-        String text = source.text(fileName)
+        String text = source.text(fileName, name)
                 .orElseThrow(() -> new IllegalArgumentException(name + ": cannot find the request file; specify a"
                         + " classpath resource, or a file relative to the working directory"));
         return read(name, text, source, environment);

@@ -20,27 +20,28 @@ import java.util.stream.Stream;
 final class HttpFileParser {
     private static final String METHODS = "GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS|TRACE|QUERY|SEARCH|LOCK|UNLOCK"
             + "|PROPFIND|PROPPATCH|COPY|MOVE|MKCOL|REPORT|PURGE";
-    private static final Pattern SEPARATOR = Pattern.compile("\\s*###.*");
-    private static final Pattern COMMENT = Pattern.compile("\\s*(#|//).*");
-    private static final Pattern NAME = Pattern.compile("\\s*(?:#+|//+)?\\s*@name(?:\\s*=\\s*|\\s+)(\\S.*?)\\s*");
-    private static final Pattern DEFINITION = Pattern.compile("\\s*@([^\\s=]+)\\s*=\\s*(.*?)\\s*");
-    private static final Pattern WITH_METHOD = Pattern.compile("(?i)\\s*(" + METHODS + ")\\s+(\\S.*)");
+    private static final Pattern SEPARATOR = line("\\s*+###.*");
+    private static final Pattern COMMENT = line("\\s*+(#|//).*");
+    private static final Pattern NAME = line("\\s*+(?:#++|//++)?\\s*+@name(?:\\s*+=\\s*+|\\s++)(.+)");
+    private static final Pattern DEFINITION = line("\\s*+@([^\\s=]++)\\s*+=\\s*+(.*)");
+    private static final Pattern WITH_METHOD = line("(?i)\\s*+(" + METHODS + ")\\s++(.+)");
     private static final Pattern URL_START =
-            Pattern.compile("\\s*(https?://|/|\\{\\{|localhost\\b|[\\w-]+(\\.[\\w-]+)*(:\\d|/|\\.\\w+\\s*$)).*");
-    private static final Pattern URL_CONTINUATION =
-            Pattern.compile("\\s*[?&].*|\\s+(/.*|HTTP/.*|[\\w.%\\[\\]-]+\\s*=.*)");
-    private static final Pattern VERSION = Pattern.compile("\\s*(?<!\\S)HTTP/[\\d.]+( \\(Prior Knowledge\\))?\\s*$");
+            line("\\s*+(https?://|/|\\{\\{|localhost\\b|[\\w-]++(\\.[\\w-]++)*+(:\\d|/)"
+                    + "|[\\w-]++(\\.[\\w-]++)++(\\s++(#|//)|\\s*+$)).*");
+    private static final Pattern URL_CONTINUATION = line("\\s*+[?&].*|\\s++(/.*|HTTP/.*|[\\w.%\\[\\]-]++\\s*+=.*)");
+    private static final Pattern URL_COMMENT = line("(?<=\\s)(#|//).*");
+    private static final Pattern VERSION = line("(?<!\\S)HTTP/[\\d.]++(\\s++\\(Prior\\s++Knowledge\\))?\\s*+$");
     private static final Pattern OTHER_PROTOCOL =
-            Pattern.compile("(?i)\\s*((WEBSOCKET|GRPC|GRAPHQL)\\s|(GET\\s+)?wss?://|X-Request-Type:\\s*GraphQL).*");
-    private static final Pattern OTHER_FILE = Pattern.compile("\\s*(run|import)\\s.*");
-    private static final Pattern HEADER = Pattern.compile("\\s*([\\w!$%&'*+.^`|~-]+)\\s*:\\s*(.*?)\\s*");
+            line("(?i)\\s*+((WEBSOCKET|GRPC|GRAPHQL)\\s|(GET\\s++)?wss?://|X-Request-Type:\\s*+GraphQL).*");
+    private static final Pattern OTHER_FILE = line("\\s*+(run|import)\\s.*");
+    private static final Pattern HEADER = line("\\s*+([\\w!$%&'*+.^`|~-]++)\\s*+:\\s*+(.*)");
     private static final Pattern SIGNED_AUTHORIZATION =
-            Pattern.compile("(?i)\\s*Authorization\\s*:\\s*(Digest|AWS|COGNITO)\\s+[^\\s=]+\\s.*");
-    private static final Pattern NEXT_REQUEST = Pattern.compile("(" + METHODS + ") +(https?://|/|\\{\\{).*");
-    private static final Pattern INCLUDE = Pattern.compile("<(@\\w*)?\\s+(\\S.*?)\\s*");
-    private static final Pattern PRE_REQUEST_SCRIPT = Pattern.compile("\\s*<(\\s*\\{%|\\s+\\S).*");
-    private static final Pattern HANDLER = Pattern.compile("\\s*>(\\s*\\{%.*|\\s+\\S.*\\.js\\s*)");
-    private static final Pattern SAVED_RESPONSE = Pattern.compile("(>>!?|<>)\\s.*");
+            line("(?i)\\s*+Authorization\\s*+:\\s*+(Digest|AWS|COGNITO)\\s++[^\\s=]++\\s++.+");
+    private static final Pattern NEXT_REQUEST = line("(" + METHODS + ")\\s++(https?://|/|\\{\\{).*");
+    private static final Pattern INCLUDE = line("<(@\\w*+)?\\s++(.+)");
+    private static final Pattern PRE_REQUEST_SCRIPT = line("\\s*+<(\\s*+\\{%|\\s++\\S).*");
+    private static final Pattern HANDLER = line("\\s*+>(\\s*+\\{%.*|\\s++.+\\.(?i:js)\\s*+)");
+    private static final Pattern SAVED_RESPONSE = line("(>>!?|<>)\\s.*");
 
     private final FileSource source;
     private final Deque<FileLine> lines;
@@ -55,12 +56,18 @@ final class HttpFileParser {
         this.lines = new ArrayDeque<>(lines);
     }
 
+    /** Compiles a pattern for one line, in which a Unicode line separator is an ordinary character. */
+    private static Pattern line(String regex) {
+        return Pattern.compile(regex, Pattern.DOTALL);
+    }
+
     static ParsedFile parse(String name, String text, FileSource source) {
         HttpFileParser parser = new HttpFileParser(FileLine.split(name, text), source);
         while (!parser.lines.isEmpty()) {
             parser.readBlock();
             parser.title = Optional.ofNullable(parser.lines.poll())
-                    .map(separator -> separator.text().replaceAll("^[\\s#]+|[\\s#]+$", "")).orElse("");
+                    .map(FileLine::text)
+                    .map(separator -> separator.replaceAll("^[\\s#]++|(?<![\\s#])[\\s#]++$", "")).orElse("");
         }
         if (parser.requests.isEmpty()) {
             throw new FileLine(name, 1, "").error("the file has no requests", "add a line such as 'GET /orders'");
@@ -87,7 +94,7 @@ final class HttpFileParser {
             if (isAt(DEFINITION)) {
                 readDefinition();
             } else if (isAt(NAME)) {
-                name = Optional.of(match(NAME, lines.pop()).group(1));
+                name = Optional.of(match(NAME, lines.pop()).group(1).strip());
             } else if (isAt(COMMENT) || isAtBlankLine()) {
                 lines.pop();
             } else if (isAt(PRE_REQUEST_SCRIPT)) {
@@ -102,7 +109,7 @@ final class HttpFileParser {
     private void readDefinition() {
         FileLine line = lines.pop();
         Matcher definition = match(DEFINITION, line);
-        List<Term> value = TermLists.parse(line.withText(definition.group(2)));
+        List<Term> value = TermLists.parse(line.withText(definition.group(2).stripTrailing()));
         assignments.add(new Assignment(definition.group(1), value, AssignmentKind.FILE, requests.size()));
     }
 
@@ -137,10 +144,11 @@ final class HttpFileParser {
     }
 
     private static List<Term> partOfUrl(FileLine line) {
-        String withoutComment = line.text().replaceFirst("\\s+(#|//).*", "");
+        String withoutComment = URL_COMMENT.matcher(line.text()).replaceFirst("");
         String text = VERSION.matcher(withoutComment).replaceFirst("").strip();
         // IntelliJ's formatter writes "name = value &" on each line of a query.
-        String compact = text.replaceFirst("^([?&]?[\\w.-]+) = ", "$1=").replaceFirst(" +([?&])$", "$1");
+        String compact = text.replaceFirst("^([?&]?[\\w.-]++)\\s++=\\s++", "$1=")
+                .replaceFirst("(?<!\\s)\\s++([?&])$", "$1");
         return TermLists.parse(line.withText(compact));
     }
 
@@ -168,34 +176,42 @@ final class HttpFileParser {
             throw line.error("expected a header, but found " + line.quoted(),
                     "write 'Name: value', or put an empty line before the body");
         }
-        return new HeaderTemplate(header.group(1), TermLists.parse(line.withText(header.group(2))));
+        return new HeaderTemplate(header.group(1), TermLists.parse(line.withText(header.group(2).stripTrailing())));
     }
 
     private List<Term> readBody() {
         List<Term> body = new ArrayList<>();
-        StringBuilder lineBreaks = new StringBuilder();
+        // The white space since the last text. As in IntelliJ, it is not sent if the body ends there.
+        StringBuilder pending = new StringBuilder();
         while (isInMessage()) {
             requireNoSecondRequest();
             if (isAt(COMMENT)) {
                 lines.pop();
             } else if (isAtBlankLine()) {
                 lines.pop();
-                lineBreaks.append('\n');
+                pending.append('\n');
             } else {
                 if (!body.isEmpty()) {
-                    body.add(new Verbatim(lineBreaks + "\n"));
+                    body.add(new Verbatim(pending + "\n"));
                 }
-                lineBreaks.setLength(0);
-                body.addAll(isAt(INCLUDE) ? readInclude() : TermLists.parse(lines.pop()));
+                pending.setLength(0);
+                body.addAll(isAt(INCLUDE) ? readInclude() : readBodyLine(pending));
             }
         }
         return body;
     }
 
+    private List<Term> readBodyLine(StringBuilder pending) {
+        FileLine line = lines.pop();
+        String text = line.text().stripTrailing();
+        pending.append(line.text().substring(text.length()));
+        return TermLists.parse(line.withText(text));
+    }
+
     private List<Term> readInclude() {
         FileLine line = lines.pop();
         Matcher include = match(INCLUDE, line);
-        List<Term> terms = TermLists.parse(line.withText(source.included(include.group(2), line)));
+        List<Term> terms = TermLists.parse(line.withText(source.included(include.group(2).strip(), line)));
         if (include.group(1) != null) {
             return terms;
         }

@@ -72,7 +72,7 @@ final class RequestResolver {
             return body;
         }
         if (contentType.startsWith("application/x-www-form-urlencoded")) {
-            return RequestUrl.encodeIllegal(body.strip().replaceAll("\\s*([&=])\\s*", "$1"));
+            return RequestUrl.encodeIllegal(body.strip().replaceAll("(?:(?<!\\s)\\s++)?([&=])\\s*+", "$1"));
         }
         if (contentType.startsWith("multipart/")) {
             return body.replaceAll("\\r?\\n", "\r\n") + "\r\n";

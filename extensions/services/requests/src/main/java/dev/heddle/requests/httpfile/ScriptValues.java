@@ -29,11 +29,15 @@ final class ScriptValues {
             List.of("client . global . get (", "request . variables . get (", "request . environment . get (");
     private static final List<Term> EMPTY_STRING = List.of(new Verbatim(""));
     private static final ExchangeValue PARSED_BODY = new InBody(MessageSide.RESPONSE, BodyPath.ROOT);
+    /** The limits of a plain expression. Locals that each use the previous one twice could fill the memory. */
+    private static final int MAX_DEPTH = 50;
+    private static final int MAX_PARTS = 1000;
 
     private final ScriptTokens tokens;
     private final Map<String, List<Term>> locals;
     private final int request;
     private final boolean ignoresDefaults;
+    private int openOperands;
 
     /** @param request the index of the request to which the script belongs */
     ScriptValues(ScriptTokens tokens, Map<String, List<Term>> locals, int request, boolean ignoresDefaults) {
@@ -58,7 +62,19 @@ final class ScriptValues {
                 alternatives.add(fallback);
             }
         }
-        return alternatives.size() == 1 ? alternatives.get(0) : List.of(new Varying("", alternatives));
+        List<Term> value = alternatives.size() == 1 ? alternatives.get(0) : List.of(new Varying("", alternatives));
+        return partsOf(value, 1) > MAX_PARTS ? computed() : value;
+    }
+
+    /** Counts the terms at any depth. Returns more than the limit if they are nested too deeply. */
+    private static long partsOf(List<Term> terms, int depth) {
+        long parts = depth > MAX_DEPTH ? MAX_PARTS + 1 : terms.size();
+        for (int i = 0; i < terms.size() && parts <= MAX_PARTS; i++) {
+            if (terms.get(i) instanceof Varying varying) {
+                parts += varying.alternatives().stream().mapToLong(each -> partsOf(each, depth + 1)).sum();
+            }
+        }
+        return parts;
     }
 
     private List<Term> concatenation() {
@@ -67,7 +83,7 @@ final class ScriptValues {
         while (tokens.isAt("+")) {
             tokens.skip(1);
             isText |= ScriptTokens.isString(tokens.peek(0));
-            if (!isText) {
+            if (!isText || terms.size() > MAX_PARTS) {
                 // Without a string, this may be an addition.
                 return computed();
             }
@@ -77,7 +93,12 @@ final class ScriptValues {
     }
 
     private List<Term> operand() {
+        if (openOperands == MAX_DEPTH) {
+            return computed();
+        }
+        openOperands++;
         List<Term> value = primary();
+        openOperands--;
         while (tokens.isAt(".") || tokens.isAt("[")) {
             if (tokens.isAt(". toString ( )")) {
                 tokens.skip(4);
@@ -85,7 +106,7 @@ final class ScriptValues {
                 tokens.skip(3);
                 value = matchedGroup(text.value());
             } else if (value.size() == 1 && value.get(0) instanceof CapturedValue captured
-                    && captured.value() instanceof InBody body) {
+                    && captured.value() instanceof InBody body && body.path().steps().size() < MAX_DEPTH) {
                 value = member(body.path());
             } else {
                 return computed();

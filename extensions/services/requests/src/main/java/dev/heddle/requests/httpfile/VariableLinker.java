@@ -15,12 +15,14 @@ import dev.heddle.requests.httpfile.Term.Reference;
 import dev.heddle.requests.httpfile.Term.Varying;
 import dev.heddle.requests.httpfile.Term.Verbatim;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,6 +40,11 @@ final class VariableLinker {
     /** The limits for one request. Variables that each use the previous one twice could otherwise fill the memory. */
     private static final int MAX_REFERENCES = 100_000;
     private static final long MAX_CHARACTERS = 50_000_000;
+    /** The limits for a whole file. */
+    private static final int MAX_EXPANSIONS = 1_000_000;
+    private static final long MAX_EXPANDED_CHARACTERS = 100_000_000;
+    /** The limit for values within values, which keeps the linker within its stack. */
+    private static final int MAX_DEPTH = 200;
 
     /**
      * The place at which terms are linked.
@@ -56,13 +63,20 @@ final class VariableLinker {
     private final EnvironmentFiles environment;
     private final FileSecrets secrets;
     private final List<String> expandingOutside = new ArrayList<>();
+    /** The indexes of the assignments to each name, in ascending order. */
+    private final Map<String, List<Integer>> assignmentsByName;
     private int references;
     private long characters;
+    private int expansions;
+    private long expandedCharacters;
+    private int depth;
 
     VariableLinker(ParsedFile file, EnvironmentFiles environment, FileSecrets secrets) {
         this.file = file;
         this.environment = environment;
         this.secrets = secrets;
+        this.assignmentsByName = IntStream.range(0, file.assignments().size()).boxed()
+                .collect(Collectors.groupingBy(index -> file.assignments().get(index).name()));
     }
 
     /** Returns the linked template of the request with the given index. */
@@ -80,8 +94,22 @@ final class VariableLinker {
     }
 
     private List<Term> link(List<Term> terms, LinkScope scope) {
-        return IntStream.range(0, terms.size()).boxed().flatMap(i -> link(terms.get(i), scope.part(i)).stream())
-                .toList();
+        depth++;
+        if (depth > MAX_DEPTH) {
+            throw errorAt(scope, "the variables of this request are nested more than " + MAX_DEPTH + " deep");
+        }
+        List<Term> linked = new ArrayList<>();
+        for (int i = 0; i < terms.size(); i++) {
+            linked.addAll(link(terms.get(i), scope.part(i)));
+        }
+        depth--;
+        return List.copyOf(linked);
+    }
+
+    private IllegalArgumentException errorAt(LinkScope scope, String problem) {
+        // A script after the last separator belongs to no request.
+        int request = Math.min(scope.request(), file.requests().size() - 1);
+        return file.requests().get(request).line().error(problem, "nest fewer variables, or split the file");
     }
 
     private List<Term> link(Term term, LinkScope scope) {
@@ -115,6 +143,9 @@ final class VariableLinker {
             throw reference.line().error("the variables of a request expand to too much text", "nest fewer variables");
         }
         String name = reference.name();
+        if (name.startsWith("%%%")) {
+            throw reference.line().error("a variable is encoded more than twice", "write {{%name}}");
+        }
         if (name.startsWith("%")) {
             return lookUp(new Reference(name.substring(1), reference.line()), scope)
                     .map(value -> List.of(encoded(name.substring(1), value)));
@@ -192,17 +223,19 @@ final class VariableLinker {
 
     /** Returns the indexes of the assignments to a name. Leaves out those being linked, which would be circular. */
     private List<Integer> latestFirst(String name, LinkScope scope, Predicate<Assignment> condition) {
-        List<Assignment> all = file.assignments();
-        IntPredicate matches = i -> all.get(i).name().equals(name) && condition.test(all.get(i));
-        return IntStream.iterate(all.size() - 1, i -> i >= 0, i -> i - 1).filter(matches)
-                .filter(i -> !scope.expanding().contains(i)).boxed().toList();
+        return assignmentsByName.getOrDefault(name, List.of()).reversed().stream()
+                .filter(index -> condition.test(file.assignments().get(index)) && !scope.expanding().contains(index))
+                .toList();
     }
 
     private List<Term> expand(int index, LinkScope scope) {
         Assignment assignment = file.assignments().get(index);
+        expansions++;
+        if (expansions > MAX_EXPANSIONS || expandedCharacters > MAX_EXPANDED_CHARACTERS) {
+            throw errorAt(scope, "the variables of the file expand to too much text");
+        }
         // The key does not depend on other variables, so that adding one changes no value.
-        long redefinitions =
-                file.assignments().stream().limit(index).filter(each -> each.name().equals(assignment.name())).count();
+        long redefinitions = Collections.binarySearch(assignmentsByName.get(assignment.name()), index);
         long key = Mix64.mix(assignment.name().hashCode(), redefinitions);
         int request = assignment.kind() == AssignmentKind.FILE ? scope.request() : assignment.request();
         Lifetime lifetime = assignment.kind() == AssignmentKind.REQUEST ? scope.lifetime() : Lifetime.CLIENT;
@@ -257,6 +290,7 @@ final class VariableLinker {
         List<Term> value = alternatives.get(0);
         if (TermLists.isConstant(value)) {
             String text = TermLists.show(value);
+            expandedCharacters += text.length();
             secrets.addVariable(name, text);
             // Secret parts stay separate, so that a label can hide them.
             boolean hasSecretPart = secrets.occurIn(value) && !secrets.contains(text);

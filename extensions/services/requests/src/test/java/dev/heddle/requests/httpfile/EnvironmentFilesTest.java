@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -14,6 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -153,5 +156,40 @@ class EnvironmentFilesTest {
         Path http = Files.createDirectories(root.resolve("http"));
         Files.writeString(http.resolve("shop.http"), "GET /{{a}}");
         Files.writeString(http.resolve("http-client.env.json"), "{\"dev\": {\"a\": 1}}");
+    }
+
+    @Test
+    void invalidBytesAreRefusedWithTheirFileAndLine() throws IOException {
+        for (String name : List.of(".env", "body.txt", "http-client.env.json")) {
+            write("http/.env", "A=1\n");
+            write("http/body.txt", "");
+            Files.writeString(write("http/" + name, ""), "\nKöln\n", StandardCharsets.ISO_8859_1);
+            assertRejected("POST /{{$dotenv A}}\n\n< body.txt\n{{b}}", Optional.empty(),
+                    name + ":2: the byte 0xf6 is not valid UTF-8");
+        }
+    }
+
+    @Test
+    void aCommentIsNotTheValueOfAnEmptyVariable() throws IOException {
+        write("http/.env", "A= # none\nB=#1\n");
+        assertEquals("/x%231", target("@b = {{$dotenv B}}\nGET /{{$dotenv A}}x{{%b}}"));
+    }
+
+    @Test
+    void variablesMayBeNestedUpToALimit() throws IOException {
+        String chain = IntStream.range(0, 5000).mapToObj(i -> "@v" + (i + 1) + " = {{v" + i + "}}\n")
+                .collect(Collectors.joining("", "@v0 = a\n", ""));
+        assertEquals("/a", target(chain + "GET /{{v198}}"));
+        assertRejected(chain + "GET /{{v5000}}", Optional.empty(), ":5002: the variables of this request are nested");
+    }
+
+    @Test
+    void anExpressionThatIsTooDeepOrTooLargeCountsAsComputed() {
+        String deep = "var a = " + "(".repeat(20_000) + "'x'" + ")".repeat(20_000) + ";";
+        String large = "var a = 'x';" + "var a = '' + a + a;".repeat(60);
+        for (String script : List.of(deep, large)) {
+            assertRejected("< {% " + script + " request.variables.set('b', a); %}\nGET /{{b}}", Optional.empty(),
+                    "a value that a script computes");
+        }
     }
 }

@@ -40,7 +40,7 @@ class HttpFileSyntaxTest {
     @Test
     void skipsCommentsDirectivesAndSavedResponses() {
         FileClient client = new FileClient("""
-                \uFEFF### Create an order
+                ### Create an order
                 // @no-log
                 # @timeout 5
                 POST /orders
