@@ -30,7 +30,8 @@ final class ApiDocuments {
     private static final Pattern OPENAPI_NAME = Pattern.compile("(?i)(openapi|swagger)\\.\\w+");
     /** Matches a sign of a Postman file. A collection in the format 1 need not mention Postman. */
     private static final Pattern POSTMAN = Pattern.compile("(?i)postman|\"collectionId\"");
-    private static final Pattern COLLECTION = Pattern.compile("(?i)postman_collection|postman\\.com/(json/)?collection");
+    private static final Pattern COLLECTION =
+            Pattern.compile("(?i)postman_collection|postman\\.com/(json/)?collection");
     private static final Pattern LOCAL = Pattern.compile("(?i)local|dev|default");
     /** An unreadable file up to this size is ignored if nothing in it suggests a document. */
     private static final int MAX_RECOGNIZED_BYTES = 4 << 20;

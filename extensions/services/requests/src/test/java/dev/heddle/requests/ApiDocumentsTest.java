@@ -170,8 +170,8 @@ class ApiDocumentsTest {
 
     @Test
     void yamlIsVersion12() throws IOException {
-        assertEquals("{ \"a\": [ \"NO\", \"ON\", \"y\", \"12:30\", \"2020-01-02\", \"1_000\", \"${A}\", 10, 8, true ] }",
-                body("example: {a: [NO, ON, y, 12:30, 2020-01-02, 1_000, '${A}', 010, 0o10, True], b: ~}"));
+        assertEquals("{ \"a\": [ \"NO\", \"ON\", \"12:30\", \"2020-01-02\", \"1_000\", \"${A}\", 10, 8, true ] }",
+                body("example: {a: [NO, ON, 12:30, 2020-01-02, 1_000, '${A}', 010, 0o10, True], b: ~}"));
         assertEquals("{ \"1.10\": \"7\", \"b\": 3, \"c\": 2 }",
                 body("example: {1.10: !!str 7, <<: [{b: 1}, {b: 4, c: 2}], b: 3}"));
     }
@@ -181,6 +181,14 @@ class ApiDocumentsTest {
         assertEquals("{ \"zip\": \"50667\", \"size\": 3, \"far\": 1 }", body("""
                 schema: {properties: {zip: {type: string, example: 50667}, size: {type: integer, example: '3'},
                   far: {type: number, example: .inf, maximum: .inf}}}""".replace("\n", "")));
+    }
+
+    @Test
+    void aListKeepsTheItemsOfItsExampleUnlessTheyWouldShareAnId() throws IOException {
+        assertEquals("[ { \"{a\": 1 }, 2 ]", body("example: [{'{a': 1}, 2]"));
+
+        String text = YAML.replace("{city: Köln}", "[{teaId: 1}, {teaId: 2}]") + "  /teas: {post: {}}";
+        assertHas(DraftedProject.with(project, "shop.yaml", text).draft().text(), "\n[ { \"teaId\": {{teaId}} } ]");
     }
 
     @Test

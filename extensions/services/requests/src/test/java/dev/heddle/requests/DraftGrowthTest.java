@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The work for a draft grows with its document. The measure is allocated memory, which a busy machine cannot change. */
+/** The work for a draft grows with its document. The measure is allocated memory, which is not a time. */
 class DraftGrowthTest {
     private static final String COLLECTION = "{\"info\": {\"_postman_id\": \"1\"}, \"item\": [%s {}]}";
     /** The requests for one kind of thing. Each kind refers to the next one. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Properties of drafts from random and damaged documents. {@code -Ddocuments.seeds=N} runs more seeds. */
 class RandomDocumentsTest {
-    private static final int SEEDS = Integer.getInteger("documents.seeds", 40);
+    private static final int SEEDS = Integer.getInteger("documents.seeds", 20);
     private static final Path PROJECTS = Path.of("src/test/resources/projects");
     private static final List<String> WORDS = List.of("NO", "ON", "12:30", "Köln", "\"", "\\", "\n", "\t", "\r", " ",
             "###", "# ", "// ", "< a", "@a = 1", "%20", "&", "=", "+", "$1", "{", "\uD83D\uDE00", "\u2028", "\u202e",

@@ -106,7 +106,7 @@ record BodySample(OpenApiDocument document, Variables variables, int variant) {
         }
         List<Object> list = new ArrayList<>(List.of(member(name, schema.get("items"), example.firstItem(), inner)));
         // The items of an example would all get the same id, as another request creates only one thing.
-        int given = list.toString().contains("{{") ? 1 : example.items().size();
+        int given = BodyText.hasVariable(list) ? 1 : example.items().size();
         int count = Math.max(given, ScalarSamples.count(schema.get("minItems")).orElse(1));
         while (list.size() < count) {
             list.add(member(name, schema.get("items"), example.item(list.size()).or(example.firstItem()), inner));

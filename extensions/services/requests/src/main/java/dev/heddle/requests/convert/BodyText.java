@@ -50,9 +50,18 @@ final class BodyText {
         return value instanceof String text ? quoted(text) : value.toString();
     }
 
+    static boolean hasVariable(Object value) {
+        return switch (value) {
+            case Map<?, ?> members -> members.values().stream().anyMatch(BodyText::hasVariable);
+            case List<?> items -> items.stream().anyMatch(BodyText::hasVariable);
+            default -> value.toString().contains("{{");
+        };
+    }
+
     private static String quoted(String text) {
         String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
-        return '"' + INVISIBLE.matcher(escaped).replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)))
+        return '"'
+                + INVISIBLE.matcher(escaped).replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)))
                 + '"';
     }
 

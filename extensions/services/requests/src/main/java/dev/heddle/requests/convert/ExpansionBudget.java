@@ -20,7 +20,8 @@ final class ExpansionBudget {
     void spend(String text) {
         remaining -= 1 + text.length() / CHARACTERS_PER_VALUE;
         if (remaining < 0) {
-            throw new IllegalArgumentException("its references and sizes expand to too much data; simplify its schemas");
+            throw new IllegalArgumentException(
+                    "its references and sizes expand to too much data; simplify its schemas");
         }
     }
 }

@@ -42,7 +42,7 @@ public final class OpenApiDocument {
     /** The values that references name, so far. */
     private final Map<String, DataTree> targets = new HashMap<>();
     /** The merged schemas so far, by the identity of their content in the document. */
-    private final Map<Object, DataTree> schemas = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, DataTree> schemas = new IdentityHashMap<>();
 
     /** @param parameters the parameters of the operation and of its path, with their references followed */
     record ApiOperation(String method, String template, DataTree details, List<DataTree> parameters) {

@@ -397,7 +397,8 @@ public final class OpenApiRequests {
         /** Returns the required parameters whose place matches a pattern. */
         private List<DataTree> required(String places) {
             return operation.parameters().stream()
-                    .filter(parameter -> parameter.get("required").isTrue() && parameter.get("in").text().matches(places))
+                    .filter(parameter -> parameter.get("required").isTrue())
+                    .filter(parameter -> parameter.get("in").text().matches(places))
                     .filter(parameter -> !parameter.get("name").text().equalsIgnoreCase("Authorization")).toList();
         }
 
@@ -406,13 +407,14 @@ public final class OpenApiRequests {
             String name = parameter.get("name").text();
             Object value = name.matches("(?i).*(idempotency|request|correlation).?(key|id)") ? "{{$uuid}}"
                     : sample.ofParameter(name, parameter);
-            if (!(value instanceof Map<?, ?> members) || parameter.get("style").text().equals("deepObject")) {
-                return Map.of(name, value);
-            }
             Map<String, Object> values = new LinkedHashMap<>();
-            members.forEach((key, member) -> values.put(key.toString(), member));
-            // Spring's Pageable needs no members, and refuses an unknown sort order.
-            values.remove("sort");
+            if (value instanceof Map<?, ?> members && !parameter.get("style").text().equals("deepObject")) {
+                members.forEach((key, member) -> values.put(key.toString(), member));
+                // Spring's Pageable needs no members, and refuses an unknown sort order.
+                values.remove("sort");
+            } else {
+                values.put(name, value);
+            }
             return values;
         }
 
