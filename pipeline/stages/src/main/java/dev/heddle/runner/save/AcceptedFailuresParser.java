@@ -17,11 +17,13 @@ import java.util.regex.Pattern;
  * schedule ends.
  */
 final class AcceptedFailuresParser {
-    private static final Pattern FAILURE = Pattern.compile("(?s)fails\\s++with\\s++(.+)");
+    private static final Pattern FAILURE = Pattern.compile("(?s)fails\\h++with\\h++(.+)");
     /** Matches a class name with an optional comment. The name of a test may contain anything after its class. */
     private static final Pattern CLASS_NAME = Pattern.compile("(?s)(all\\s++tests|[^\\s#]++)(?:\\s++#.*)?");
     private static final Pattern TEST_NAME = Pattern.compile("(?s)[^\\s#]++#.*");
     private static final Pattern BLANKS = Pattern.compile("\\s+");
+    /** Matches indentation, which has no-break spaces if it was copied from a web page. */
+    private static final Pattern INDENT = Pattern.compile("^\\h*+");
     private static final int TAB_WIDTH = 4;
 
     private final String file;
@@ -46,8 +48,9 @@ final class AcceptedFailuresParser {
         return entries;
     }
 
-    private void read(String line) {
+    private void read(String written) {
         number++;
+        String line = INDENT.matcher(written).replaceFirst(indent -> indent.group().replaceAll("[^\t]", " "));
         String words = line.strip();
         Matcher failure = FAILURE.matcher(words);
         StringBuilder schedule = schedules.get(name);

@@ -1,5 +1,6 @@
 package dev.heddle.runner.schedule;
 
+import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.run.replay.Replayer;
 import dev.heddle.harness.schedule.Header;
@@ -8,6 +9,7 @@ import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.schedule.ScheduleText;
+import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.InputText;
 import dev.heddle.harness.support.file.InputTextException;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -143,5 +146,16 @@ public record ScheduleFile(String name, Schedule schedule, ScheduleText source) 
     /** Returns the text of an event. */
     public String text(int event) {
         return schedule.events().get(event - 1).line();
+    }
+
+    /**
+     * Describes an event whose text may include a comment, so that a replay may pass only because the event differs
+     * from the intended one. Commands are left out, because the scenario's own commands tell more about them.
+     */
+    public Optional<String> possibleComment() {
+        return source.eventsWithPossibleComment().stream()
+                .filter(event -> !(At.plain(schedule.events().get(event - 1)) instanceof Command)).findFirst()
+                .map(event -> "a '#' in " + location(event) + " was read as text, but may begin a comment; give the"
+                        + " comment a line of its own, or write \\u0023");
     }
 }

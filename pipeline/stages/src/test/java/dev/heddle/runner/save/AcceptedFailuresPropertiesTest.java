@@ -80,7 +80,7 @@ class AcceptedFailuresPropertiesTest {
     private static String saved(String line, Rng rng) {
         String words = line.trim();
         String before = rng.chance(0.3) ? SavedForms.margin(rng) + rng.pick(List.of("\n", "# ticket 12\n")) : "";
-        String indent = line.startsWith(" ") ? SavedForms.blanks(rng) : "";
+        String indent = line.startsWith(" ") ? rng.pick(List.of(SavedForms.blanks(rng), "\u00a0\u00a0")) : "";
         String spaced = words.startsWith("fails") ? words.replace(" ", SavedForms.blanks(rng)) : words;
         String comment = words.matches("Shop[0-9]|all tests") && rng.chance(0.5) ? " # why" : "";
         return before + indent + spaced + comment + SavedForms.margin(rng);

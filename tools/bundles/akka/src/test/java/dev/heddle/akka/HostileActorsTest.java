@@ -114,6 +114,7 @@ class HostileActorsTest {
             a weight that is no number                    2   the weight of crash must be 0 or more, was NaN
             a negative clock skew                         2   the maximum clock skew must be between 0 and 1 day, was PT
             a configuration that cannot be read           2   Akka's configuration cannot be read: String: 1: expecting
+            a configuration nested 20,000 deep            2   Akka's configuration cannot be read: it is nested too deep
             a dispatcher with threads                     0
             a process ends at once                        2   the application on n2 exited immediately; start its actor
             a process ends after its work                 0

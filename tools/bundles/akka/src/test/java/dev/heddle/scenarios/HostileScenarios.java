@@ -123,6 +123,7 @@ public final class HostileScenarios {
         change("a weight that is no number", s -> s.weight(EventKind.CRASH, Double.NaN));
         change("a negative clock skew", s -> s.maxClockSkew(Duration.ofSeconds(-1)));
         change("a configuration that cannot be read", s -> s.config("akka { ="));
+        change("a configuration nested 20,000 deep", s -> s.config("a {".repeat(20_000) + "}".repeat(20_000)));
         change("a dispatcher with threads", s -> s.config(
                 "akka.actor.default-dispatcher { type = PinnedDispatcher, executor = thread-pool-executor }"));
     }

@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The derivation of labels, kinds and dependencies from the linked requests of a file. */
 final class FileRequests {
-    private static final Pattern VARIABLE = Pattern.compile("\\{\\{.*?}}");
-    private static final Pattern OPEN_PARAMETER = Pattern.compile("[?&]([^?&=]+)=[^&]*$");
+    private static final Pattern VARIABLE = Pattern.compile("\\{\\{[^{}]*+}}");
+    private static final Pattern PARAMETER = Pattern.compile("[?&]([^?&=]++)=([^&]*+)");
 
     private FileRequests() {}
 
@@ -67,11 +67,16 @@ final class FileRequests {
     /** Returns the terms in the headers and query parameters that identify the client. */
     private static List<Term> credentials(RequestTemplate template) {
         List<Term> terms = new ArrayList<>();
-        for (int i = 0; i < template.url().size(); i++) {
-            Matcher parameter = OPEN_PARAMETER.matcher(TermLists.show(template.url().subList(0, i)));
-            if (parameter.find() && FileSecrets.isCredential(parameter.group(1))) {
+        List<String> texts = template.url().stream().map(term -> TermLists.show(List.of(term))).toList();
+        List<MatchResult> values = PARAMETER.matcher(String.join("", texts)).results()
+                .filter(parameter -> FileSecrets.isCredential(parameter.group(1))).toList();
+        int offset = 0;
+        for (int i = 0; i < texts.size(); i++) {
+            int start = offset;
+            if (values.stream().anyMatch(value -> value.start(2) <= start && start <= value.end(2))) {
                 terms.add(template.url().get(i));
             }
+            offset += texts.get(i).length();
         }
         template.headers().stream().filter(header -> FileSecrets.isCredential(header.name()))
                 .forEach(header -> terms.addAll(header.value()));

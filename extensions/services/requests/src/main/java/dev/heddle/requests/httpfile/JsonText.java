@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 
 /** Conversions between JSON text and maps, lists, strings, numbers and booleans. */
 final class JsonText {
-    private static final String STRING = "(\"(?:[^\"\\\\]++|\\\\.)*+\")";
-    private static final Pattern STRING_OR_COMMENT = Pattern.compile(STRING + "|//.*|(?s:/\\*.*?\\*/)");
+    private static final String STRING = "((?<!\\\\)\"(?:[^\"\\\\]++|\\\\.)*+\")";
+    private static final Pattern STRING_OR_COMMENT = Pattern.compile(STRING + "|//.*|(?s:/\\*.*?(?:\\*/|\\z))");
     private static final Pattern STRING_OR_TRAILING_COMMA = Pattern.compile(STRING + "|,(?=\\s*+[}\\]])");
 
     private JsonText() {}

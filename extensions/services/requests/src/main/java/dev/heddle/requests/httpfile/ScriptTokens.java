@@ -9,10 +9,11 @@ import java.util.stream.Collectors;
 /** A cursor over the tokens of a script, without its comments. */
 final class ScriptTokens {
     private static final Pattern TOKEN = Pattern.compile(String.join("|",
-            "(?<comment>//.*|(?s:/\\*.*?\\*/))",
-            "\"(?:[^\"\\\\\\n]++|\\\\.)*+\"",
-            "'(?:[^'\\\\\\n]++|\\\\.)*+'",
-            "`(?:[^`\\\\]++|\\\\.)*+`",
+            // A comment without an end, and an escaped quote, must not make each later one search to the end too.
+            "(?<comment>//.*|(?s:/\\*.*?(?:\\*/|\\z)))",
+            "(?<!\\\\)\"(?:[^\"\\\\\\n]++|\\\\.)*+\"",
+            "(?<!\\\\)'(?:[^'\\\\\\n]++|\\\\.)*+'",
+            "(?<!\\\\)`(?:[^`\\\\]++|\\\\.)*+`",
             // A slash starts a regular expression if it stands where no division can.
             "(?<=[(,=:!&|]\\s{0,4})/(?:[^/\\\\\\n]++|\\\\.)++/",
             "\\d++(?:\\.\\d++)?",

@@ -32,6 +32,7 @@ final class ScriptValues {
     /** The limits of a plain expression. Locals that each use the previous one twice could fill the memory. */
     private static final int MAX_DEPTH = 50;
     private static final int MAX_PARTS = 1000;
+    private static final int MAX_ARGUMENT_TOKENS = 50;
 
     private final ScriptTokens tokens;
     private final Map<String, List<Term>> locals;
@@ -245,7 +246,7 @@ final class ScriptValues {
             name.append(tokens.next()).append(tokens.next());
         }
         if (tokens.isAt("(")) {
-            while (tokens.hasNext() && !tokens.peek(-1).equals(")")) {
+            for (int i = 0; i < MAX_ARGUMENT_TOKENS && tokens.hasNext() && !tokens.peek(-1).equals(")"); i++) {
                 name.append(tokens.next());
             }
         }

@@ -192,4 +192,9 @@ class EnvironmentFilesTest {
                     "a value that a script computes");
         }
     }
+
+    @Test
+    void aLongUrlWithManyVariablesIsRead() throws IOException {
+        assertEquals("/a?" + "b=1&".repeat(20_000), target("@a = 1\nGET /a?" + "b={{a}}&".repeat(20_000)));
+    }
 }
