@@ -86,7 +86,7 @@ final class HeaderFormat {
         if (!REQUIRED.contains(key) && !OPTIONAL.contains(key)) {
             throw new ScheduleException(file, number,
                     "unknown header '" + Excerpt.ofValue(written) + "'; known headers: "
-                    + String.join(", ", REQUIRED) + ", " + String.join(", ", OPTIONAL));
+                            + String.join(", ", REQUIRED) + ", " + String.join(", ", OPTIONAL));
         }
         // Use trim() rather than strip(): Unicode whitespace is not escaped, so it must be preserved.
         String raw = line.substring(colon + 2).trim();
@@ -172,10 +172,13 @@ final class HeaderFormat {
         return raw.isEmpty() ? List.of() : List.of(raw.split(" +"));
     }
 
-    private SortedMap<String, String> options() {
+    private SortedMap<String, String> options() throws ScheduleException {
         SortedMap<String, String> options = new TreeMap<>();
         for (String word : words("target-options")) {
             int equals = word.indexOf('=');
+            if (equals == 0) {
+                throw bad("target-options", "a list of 'key' or 'key=value'");
+            }
             String value = equals < 0 ? "" : word.substring(equals + 1);
             options.put(Escapes.unescape(equals < 0 ? word : word.substring(0, equals)), Escapes.unescape(value));
         }

@@ -115,6 +115,7 @@ class ScheduleErrorsTest {
     @Test
     void unknownHeaderValue() {
         refused(HEAD.replace("fifo", "tcp") + "\n", "4: 'network: tcp' is not one of fifo, udp");
+        refused(HEAD + "target-options: a = 1\n\n", "6: 'target-options: a = 1' is not a list of 'key' or 'key=value'");
         refused(HEAD + "timing: late\n\n", "6: timing: 'late' is not one of asynchronous, simulated");
         refused(HEAD.replace("seed: 7", "seed: x") + "\n", "5: 'seed: x' is not a whole number");
     }

@@ -64,7 +64,7 @@ class TestReportTest {
     void aMessageCannotAddMarkup() {
         String text = "a\n```\r# heading\n![x](y)";
         String markdown = new TestReport("S", List.of(new Case("c", 0, Status.FAILED, text, text))).markdown();
-        assertTrue(markdown.contains("| a \\`\\`\\` # heading ![x]\\(y) |\n"), markdown);
+        assertTrue(markdown.contains("| a \\`\\`\\` \\# heading !\\[x](y) |\n"), markdown);
         assertTrue(markdown.contains("\n\n    a\n    ```\n    # heading\n    ![x](y)\n\n</details>"), markdown);
     }
 }
