@@ -63,6 +63,9 @@ public final class MemberRecorder implements MemberHistory.Probe {
                 new MemberHistory.Identity(node.name(), MemberList.dataCenter(system), uid()),
                 timeouts(system.settings().config().getConfig("akka")), this);
         history.add(member);
+        if (!cluster.settings().SeedNodes().isEmpty()) {
+            history.add(new ClusterEvent.SeeksCluster());
+        }
     }
 
     private static MemberHistory.Timeouts timeouts(Config library) {
@@ -85,6 +88,7 @@ public final class MemberRecorder implements MemberHistory.Probe {
     public void joins(Address address) {
         boolean usesSeedNodes = !cluster.settings().SeedNodes().isEmpty();
         formedCluster = address.equals(cluster.selfAddress());
+        history.add(formedCluster ? new ClusterEvent.Formed() : new ClusterEvent.SeeksCluster());
         if (usesSeedNodes && formedCluster) {
             history.seedFormedCluster(member);
         }
@@ -92,6 +96,7 @@ public final class MemberRecorder implements MemberHistory.Probe {
 
     /** Records that the member, as the leader, moves a {@link Member} to {@code Up}. */
     public void promotes(Object promoted) {
+        history.add(new ClusterEvent.Formed());
         if (!formedCluster && ((Member) promoted).uniqueAddress().longUid() == uid()) {
             history.joinerPromotedItself(member);
         }

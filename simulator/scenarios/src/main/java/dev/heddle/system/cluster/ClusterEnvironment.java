@@ -5,6 +5,7 @@ import dev.heddle.harness.world.Stability;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.jvm.net.TcpNetwork;
+import dev.heddle.system.defect.ClusterEvent;
 import dev.heddle.system.defect.ClusterHistory;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.journal.Database;
@@ -78,6 +79,7 @@ public final class ClusterEnvironment {
 
     /** Lets a {@linkplain #isMember member} without seed nodes look for its cluster. */
     public void discover(ActorProcess process) {
+        history.add(new ClusterEvent.SeeksCluster());
         discovery.discover(process);
     }
 

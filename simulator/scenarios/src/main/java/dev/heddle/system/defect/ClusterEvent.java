@@ -8,7 +8,13 @@ import java.util.function.Predicate;
 public sealed interface ClusterEvent
         permits ClusterEvent.SecondCluster, ResolverDecision, SingletonStart, ClusterEvent.LeaseRegained,
         ClusterEvent.ProxyStart, ClusterEvent.PrunedByDelta, ClusterEvent.JoinerCameUpAlone,
-        ClusterEvent.EntityRunsTwice, ClusterEvent.Excused {
+        ClusterEvent.EntityRunsTwice, ClusterEvent.Excused, ClusterEvent.SeeksCluster, ClusterEvent.Formed {
+    /** A member has seed nodes, uses discovery, or has asked to join an address. */
+    record SeeksCluster() implements ClusterEvent {}
+
+    /** A member has joined itself, or has moved a member to {@code Up}. */
+    record Formed() implements ClusterEvent {}
+
     /** A seed node has formed a cluster, although an older cluster of that name was running. */
     record SecondCluster() implements ClusterEvent {}
 

@@ -1,5 +1,6 @@
 package dev.heddle.system.defect;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +13,7 @@ public final class ClusterHistory {
     private final LongSupplier clock;
     private final List<MemberHistory> members = new ArrayList<>();
     private final List<ClusterEvent> events = new ArrayList<>();
+    private long firstMemberNanos;
 
     /** @param clock returns the simulated time in nanoseconds */
     public ClusterHistory(LongSupplier clock) {
@@ -20,7 +22,15 @@ public final class ClusterHistory {
 
     /** Records a clustered actor system that has started. */
     public void add(MemberHistory member) {
+        if (members.isEmpty()) {
+            firstMemberNanos = nowNanos();
+        }
         members.add(member);
+    }
+
+    /** Returns the simulated time since the first clustered actor system started, or zero if none has. */
+    Duration sinceFirstMember() {
+        return members.isEmpty() ? Duration.ZERO : Duration.ofNanos(nowNanos() - firstMemberNanos);
     }
 
     public void add(ClusterEvent event) {

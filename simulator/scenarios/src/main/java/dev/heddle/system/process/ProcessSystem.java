@@ -20,6 +20,7 @@ import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.system.client.Sessions;
 import dev.heddle.system.cluster.ClusterEnvironment;
 import dev.heddle.system.defect.KnownDefects;
+import dev.heddle.system.defect.UnformedCluster;
 import dev.heddle.system.journal.Database;
 import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.scenario.DefinedScenario;
@@ -162,7 +163,7 @@ public final class ProcessSystem extends ScenarioSystem {
 
     @Override
     public Violation attribute(Violation violation) {
-        return KnownDefects.attribute(violation, cluster.history());
+        return UnformedCluster.note(KnownDefects.attribute(violation, cluster.history()), cluster.history());
     }
 
     @Override
