@@ -152,6 +152,7 @@ final class ScenarioRun {
             FuzzRun.Plan plan = settings.plan(target, distribution);
             observer.searchStarted(target);
             SearchSummary search = new FuzzRun(host.context(), target, files, plan).run(checkpointer, observer::found);
+            OutdatedEntries.of(search, plan.accepted()).forEach(this::note);
             if (plan.accepted().growing()) {
                 // All tests of a build must lock the same directory.
                 Path locked = task.directory() != RunTask.Directory.REUSED ? request.out()
