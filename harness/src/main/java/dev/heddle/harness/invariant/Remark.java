@@ -54,6 +54,10 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         KNOWN_DEFECT,
         /** Retired: the execution had fewer faults than usual, to avoid a known defect. The text is empty. */
         CAUTIOUS,
+        /** An earlier release of Heddle ran the execution, before the search was resumed. The text is empty. */
+        INHERITED,
+        /** The reason why results cannot pass, as a clause that follows the words "an earlier release". */
+        OUTDATED,
         /** The id of an invariant that was violated, even if that is accepted, excused or only a question. */
         VIOLATED,
         /** A sentence about a violation that a replay has gone past, because a known defect excuses it. */

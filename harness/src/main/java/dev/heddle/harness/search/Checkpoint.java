@@ -8,13 +8,24 @@ package dev.heddle.harness.search;
  *     up, because the earlier verdict may have rested on them.
  * @param tally the results of the finished batches, and the time that the search has taken
  * @param first the part of the tally that comes from the batches with the number 0
+ * @param inheritedBelow the number of the first random execution that no earlier release of Heddle has run
  */
-public record Checkpoint(Frontier frontier, Frontier begun, Tally tally, Tally first) {
+public record Checkpoint(Frontier frontier, Frontier begun, Tally tally, Tally first, long inheritedBelow) {
     /** The beginning of a search. */
-    public static final Checkpoint START = new Checkpoint(Frontier.START, Frontier.START, Tally.NONE, Tally.NONE);
+    public static final Checkpoint START = new Checkpoint(Frontier.START, Frontier.START, Tally.NONE, Tally.NONE, 0);
 
     /** Returns a checkpoint with only the time of this one, for a search whose progress is recorded elsewhere. */
     Checkpoint withoutProgress() {
-        return new Checkpoint(Frontier.START, Frontier.START, Tally.NONE.lasting(tally.nanos()), Tally.NONE);
+        return new Checkpoint(Frontier.START, Frontier.START, Tally.NONE.lasting(tally.nanos()), Tally.NONE, 0);
+    }
+
+    /**
+     * Returns the point from which another release of Heddle goes on. That release may plan other trials, in other
+     * batches, so all trials start again. The random executions keep their counts, and are not repeated.
+     *
+     * @param nextExecution the number of the first random execution that the tally does not count
+     */
+    public Checkpoint inherited(long nextExecution) {
+        return new Checkpoint(Frontier.START, Frontier.START, tally.inherited(), first.inherited(), nextExecution);
     }
 }

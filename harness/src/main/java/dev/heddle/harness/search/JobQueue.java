@@ -37,7 +37,7 @@ final class JobQueue {
     /** For a waiting batch, the last prerequisite that was repeated for its sake. */
     private final Map<BatchId, BatchId> repeated = new HashMap<>();
 
-    private Frontier skipped = Frontier.START;
+    private Checkpoint skipped = Checkpoint.START;
     private long lastNumber = -1;
     private boolean exhausted;
 
@@ -62,8 +62,14 @@ final class JobQueue {
     }
 
     /** Leaves out the batches that an earlier process has finished. Call this before {@link #take}. */
-    synchronized void skip(Frontier finished) {
-        skipped = finished;
+    synchronized void skip(Checkpoint start) {
+        skipped = start;
+    }
+
+    private boolean isSkipped(BatchId batch) {
+        boolean isInherited =
+                batch.number() < skipped.inheritedBelow() && priorityOf(batch) == Priority.RANDOM_EXECUTION;
+        return isInherited || skipped.frontier().hasPassed(batch);
     }
 
     /** Returns the frontier behind which all batches have ended, in whatever way. */
@@ -130,7 +136,7 @@ final class JobQueue {
             exhausted = true;
             return;
         }
-        batchesOf(number).filter(batch -> !skipped.hasPassed(batch) && mayExist(batch)).forEach(batch -> {
+        batchesOf(number).filter(batch -> !isSkipped(batch) && mayExist(batch)).forEach(batch -> {
             waiting.computeIfAbsent(batch.planner(), first -> new ArrayDeque<>()).add(batch);
             unfinished.add(batch);
         });

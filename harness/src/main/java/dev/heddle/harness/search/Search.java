@@ -1,13 +1,11 @@
 package dev.heddle.harness.search;
 
-import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.search.SearchClock.BudgetStage;
 import dev.heddle.harness.search.ledger.FailureHistory;
-import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.search.plan.PlanOptions;
 import dev.heddle.harness.search.plan.Planners;
 import dev.heddle.harness.search.plan.SearchExtension;
@@ -22,10 +20,8 @@ import dev.heddle.harness.world.error.StartFailure;
 import dev.heddle.harness.world.error.UncontrolledException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -65,15 +61,12 @@ public final class Search {
     private Predicate<Tally> mayFindMore = tally -> true;
     private ExecutionProfiler profiler = ExecutionProfiler.silent();
     private LongSupplier realNanos = WallClock::nanos;
-    private SearchTallies tallies = new SearchTallies(Checkpoint.START);
+    private Checkpoint resumed = Checkpoint.START;
+    private SearchTallies tallies = new SearchTallies(resumed);
     /** The batches that have run in full. Only the thread that calls {@link #run} uses it. */
     private Frontier finished = Frontier.START;
-    /** The batches that earlier processes have begun, and that run even if the time is up. */
-    private Frontier begunEarlier = Frontier.START;
     /** True once an execution has hung after a violation. Each further one would cost a timeout and a thread. */
     private volatile boolean hangsPastViolations;
-    /** The time that earlier processes have spent on this search. */
-    private long earlierNanos;
     private long startNanos;
 
     /**
@@ -164,12 +157,10 @@ public final class Search {
      * @param found the {@linkplain #batchFailures failures} at that checkpoint
      */
     public Search resumingAt(Checkpoint checkpoint, List<BatchFailure> found) {
-        Checkpoint own = queue.isLocal() ? checkpoint : checkpoint.withoutProgress();
-        tallies = new SearchTallies(own);
-        finished = own.frontier();
-        begunEarlier = own.begun();
+        resumed = queue.isLocal() ? checkpoint : checkpoint.withoutProgress();
+        tallies = new SearchTallies(resumed);
+        finished = resumed.frontier();
         queue.skipTo(finished.lowest());
-        earlierNanos = own.tally().nanos();
         found.forEach(one -> failures.add(one.batch(), one.failing()));
         found.stream().map(BatchFailure::failing).filter(failures::endsSearch).forEach(last -> queue.found(last, true));
         return this;
@@ -191,7 +182,7 @@ public final class Search {
     public SearchResult run(Runnable tick) {
         startNanos = realNanos.getAsLong();
         JobQueue common = new JobQueue(this::take, () -> planners, () -> order);
-        common.skip(finished);
+        common.skip(resumed);
         try {
             pool.run(options.jobs(),
                     () -> work(queue.isLocal() ? common : newQueueForOneWorker()),
@@ -228,11 +219,11 @@ public final class Search {
      * and before {@link #batchFailures}, so that those include the failures of all finished batches.
      */
     public Checkpoint checkpoint() {
-        return tallies.checkpoint(finished, begunEarlier, elapsedNanos());
+        return tallies.checkpoint(finished, elapsedNanos());
     }
 
     private long elapsedNanos() {
-        return earlierNanos + realNanos.getAsLong() - startNanos;
+        return resumed.tally().nanos() + realNanos.getAsLong() - startNanos;
     }
 
     /** Returns a queue for a search in several processes, which hands out its numbers to individual workers. */
@@ -266,7 +257,7 @@ public final class Search {
     }
 
     private void keepTime() {
-        if (!finished.hasReached(begunEarlier) && queue.needs(0)) {
+        if (!finished.hasReached(resumed.begun()) && queue.needs(0)) {
             return;
         }
         long elapsedNanos = elapsedNanos();
@@ -341,8 +332,7 @@ public final class Search {
     }
 
     private void remark(Job job, Remark remark) {
-        SearchCoverage coverage = new SearchCoverage(Set.of(remark), RequestResults.NONE);
-        count(job, Tally.uncounted(SearchStatistics.uncounted(Ledger.EMPTY, Map.of(), coverage)));
+        count(job, Tally.of(remark));
     }
 
     /** Records a hang. Returns true if a new worker must take over. */

@@ -86,6 +86,14 @@ public record SearchStatistics(
                 history.plus(other.history));
     }
 
+    /** Returns these statistics without their ledger, and with the remark that their executions are inherited. */
+    SearchStatistics inherited(long executions) {
+        SortedMap<Remark, Long> marked = new TreeMap<>(remarks);
+        marked.put(new Remark(Remark.Topic.INHERITED, ""), executions);
+        return new SearchStatistics(totalMillis, shortestMillis, longestMillis, ends, withFaults, marked, signatures,
+                Ledger.EMPTY, coverage, pressure, history);
+    }
+
     /** Returns the shorter minimum. Statistics without executions have none, although their field is 0. */
     private long shortestMillisWith(SearchStatistics other) {
         if (ends.isEmpty()) {

@@ -16,12 +16,12 @@ final class SearchTallies {
     private final Map<BatchId, Tally> conditional = new TreeMap<>();
     /** The results of the batches with the number 0, which are in one of the other sums too. */
     private final Map<BatchId, Tally> first = new TreeMap<>();
-    private final Tally earlierFirst;
+    private final Checkpoint start;
     private Tally settled;
     private volatile Tally running;
 
     SearchTallies(Checkpoint start) {
-        earlierFirst = start.first();
+        this.start = start;
         settled = start.tally();
         running = start.tally();
     }
@@ -49,7 +49,7 @@ final class SearchTallies {
 
     /** Returns the results of the batches with the number 0, which do not depend on the number of workers. */
     synchronized Tally first() {
-        return sum(earlierFirst, first, batch -> true);
+        return sum(start.first(), first, batch -> true);
     }
 
     /** Returns the final results, given the batches that count. */
@@ -58,14 +58,14 @@ final class SearchTallies {
     }
 
     /** Returns the checkpoint at the frontier up to which the results have been {@linkplain #settle settled}. */
-    synchronized Checkpoint checkpoint(Frontier frontier, Frontier begunEarlier, long nanos) {
+    synchronized Checkpoint checkpoint(Frontier frontier, long nanos) {
         Frontier begun = Frontier.beyond(Stream.concat(unsettled.keySet().stream(), conditional.keySet().stream()));
-        return new Checkpoint(frontier, begun.max(begunEarlier),
+        return new Checkpoint(frontier, begun.max(start.begun()),
                 sum(settled, conditional, frontier::hasPassed).lasting(nanos),
-                sum(earlierFirst, first, frontier::hasPassed));
+                sum(start.first(), first, frontier::hasPassed), start.inheritedBelow());
     }
 
-    private static Tally sum(Tally start, Map<BatchId, Tally> byBatch, Predicate<BatchId> included) {
-        return byBatch.keySet().stream().filter(included).map(byBatch::get).reduce(start, Tally::plus);
+    private static Tally sum(Tally base, Map<BatchId, Tally> byBatch, Predicate<BatchId> included) {
+        return byBatch.keySet().stream().filter(included).map(byBatch::get).reduce(base, Tally::plus);
     }
 }

@@ -1,7 +1,11 @@
 package dev.heddle.harness.search;
 
+import dev.heddle.harness.inject.command.RequestResults;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.search.ledger.Ledger;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Execution totals for all or part of a search.
@@ -37,6 +41,17 @@ public record Tally(long executions, long deliveries, long commands, long replie
         return new Tally(
                 executions + other.executions, deliveries + other.deliveries, commands + other.commands,
                 replies + other.replies, statistics.plus(other.statistics), Math.max(nanos, other.nanos));
+    }
+
+    /** Returns these counts as those of an earlier release of Heddle, whose trials are no evidence for this one. */
+    public Tally inherited() {
+        return new Tally(executions, deliveries, commands, replies, statistics.inherited(executions), nanos);
+    }
+
+    /** Returns a tally that consists only of a remark. */
+    public static Tally of(Remark remark) {
+        SearchCoverage coverage = new SearchCoverage(Set.of(remark), RequestResults.NONE);
+        return uncounted(SearchStatistics.uncounted(Ledger.EMPTY, Map.of(), coverage));
     }
 
     Tally lasting(long duration) {

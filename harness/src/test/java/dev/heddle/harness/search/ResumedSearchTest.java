@@ -71,15 +71,38 @@ class ResumedSearchTest {
         SearchResult found = first.run(NO_TICK);
         Checkpoint saved = first.checkpoint();
         Checkpoint late = new Checkpoint(saved.frontier(), saved.begun(),
-                saved.tally().lasting(TimeUnit.HOURS.toNanos(2)), saved.first());
+                saved.tally().lasting(TimeUnit.HOURS.toNanos(2)), saved.first(), 0);
 
         assertEquals(bytes(found), bytes(setup.search().resumingAt(late, List.of()).run(NO_TICK)));
     }
 
     @Test
+    void anotherReleaseGoesOnWithTheNextExecution() {
+        Search first = SearchSetup.of(Bug.VOTES_TWICE, EXECUTIONS / 2).goingOn().search();
+        first.run(NO_TICK);
+        Checkpoint inherited = first.checkpoint().inherited(EXECUTIONS / 2);
+
+        assertSameAsUninterrupted(SearchSetup.of(Bug.VOTES_TWICE, EXECUTIONS).goingOn().search()
+                .resumingAt(inherited, BatchFailure.inherited(first.batchFailures())).run(NO_TICK));
+    }
+
+    @Test
+    void noFailureOfAnotherReleaseDisplacesAnInheritedOne() {
+        Search first = SearchSetup.of(Bug.VOTES_TWICE, Long.MAX_VALUE).search();
+        FailingExecution found = first.run(NO_TICK).failures().getFirst();
+        FailingExecution late = new FailingExecution(found.execution() + EXECUTIONS, found.outcome(), found.schedule());
+        List<BatchFailure> earlier = List.of(new BatchFailure(new BatchId(late.execution(), 1), late));
+
+        SearchResult resumed = SearchSetup.of(Bug.VOTES_TWICE, Long.MAX_VALUE).search()
+                .resumingAt(Checkpoint.START.inherited(0), BatchFailure.inherited(earlier)).run(NO_TICK);
+
+        assertEquals(List.of(late), resumed.failures());
+    }
+
+    @Test
     void theEarlierTimeCountsTowardsTheLimit() {
         long hour = TimeUnit.HOURS.toNanos(1);
-        Checkpoint late = new Checkpoint(Frontier.START, Frontier.START, Tally.NONE.lasting(2 * hour), Tally.NONE);
+        Checkpoint late = new Checkpoint(Frontier.START, Frontier.START, Tally.NONE.lasting(2 * hour), Tally.NONE, 0);
 
         SearchResult result = SearchSetup.of(Bug.NONE, Long.MAX_VALUE).nanos(hour).search()
                 .resumingAt(late, List.of()).run(NO_TICK);

@@ -16,7 +16,6 @@ import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.FailureSummary;
 import dev.heddle.runner.result.RunResult;
-import dev.heddle.runner.result.SearchPlan;
 import dev.heddle.runner.result.SearchSetup;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.search.CheckpointFiles;
@@ -129,8 +128,7 @@ final class FuzzCommand extends Subcommand {
 
     /** Returns the seed of the search that is resumed. */
     private Optional<Long> savedSeed() {
-        return Optional.ofNullable(resumed).map(Path::of).flatMap(CheckpointFiles::settingsIn).map(SearchPlan::values)
-                .map(saved -> saved.get(Settings.SEED.option())).map(Long::valueOf);
+        return Optional.ofNullable(resumed).map(Path::of).flatMap(CheckpointFiles::seedIn);
     }
 
     /** Compiles a scenario and its module, and makes it the target. */

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 class ProvenanceTest {
     @Test
     void eachScheduleStatesItsTrueOrigin() throws IOException {
-        List<Path> schedules = SourceTree.files(List.of(".schedule"));
+        List<Path> schedules = SourceTree.files(List.of(".schedule")).stream()
+                // The files of earlier releases stay as those wrote them, and their README has their origins.
+                .filter(file -> !file.startsWith(SourceTree.root().resolve("tools/cli/src/test/stored"))).toList();
         List<Path> wrong = new ArrayList<>();
         for (Path file : schedules) {
             String text = Files.readString(file);

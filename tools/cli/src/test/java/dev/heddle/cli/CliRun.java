@@ -63,6 +63,11 @@ public record CliRun(int exit, String out, String err) {
         return with(DISTRIBUTION, new FreshJvm(Main.class.getName()), arguments);
     }
 
+    /** Like {@link #distribution}, but starts no JVM. */
+    public static CliRun bundled(String... arguments) {
+        return with(DISTRIBUTION, new ReplayingHere(Main.class, DISTRIBUTION), arguments);
+    }
+
     /** Runs the program with the scenarios of these tests on the classpath. */
     public static CliRun withTestClasses(String... arguments) {
         return with(DISTRIBUTION, new ReplayingHere(Main.class, DISTRIBUTION),

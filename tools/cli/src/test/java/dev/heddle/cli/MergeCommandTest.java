@@ -10,6 +10,7 @@ import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.result.ResultFile;
 import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.result.SuiteSummary;
+import dev.heddle.runner.stored.StoredFormat;
 import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
@@ -168,8 +169,8 @@ class MergeCommandTest {
     void aPartOfAnotherVersionIsRefusedInOneLine() throws IOException {
         Path part = onlyPart();
         Files.writeString(part, "{\"heddleResult\":99,\"outcome\":{}}");
-        assertRefused(part + " has format version 99, but this release of Heddle reads versions 12 to 13;"
-                + " use the same version");
+        assertRefused(part + " has format version 99, but this release of Heddle reads versions 7 to "
+                + StoredFormat.RESULT.version() + "; use the release that wrote it");
         assertEquals(1, merge().err().lines().count());
     }
 

@@ -2,6 +2,7 @@ package dev.heddle.join;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.search.ExecutionQueue;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.Tally;
@@ -81,6 +82,14 @@ final class JoinedSearch implements SharedSearch {
     @Override
     public void restore(String sharedState) {
         restored = Optional.of(JsonMapper.DEFAULT.read(sharedState, SharedCheckpoint.class).progress());
+    }
+
+    /** A block has the trials and the random executions of its numbers, so the trials cannot start again alone. */
+    @Override
+    public void inherit(String sharedState) {
+        restore(sharedState);
+        Tally outdated = Tally.of(new Remark(Remark.Topic.OUTDATED, "ran blocks that a joined search cannot repeat"));
+        restored = restored.map(earlier -> new SharedProgress(earlier.state(), earlier.results().plus(outdated)));
     }
 
     @Override

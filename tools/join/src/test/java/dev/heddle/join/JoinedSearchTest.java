@@ -11,6 +11,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Limits;
 import dev.heddle.harness.run.Outcome;
@@ -356,6 +357,20 @@ class JoinedSearchTest {
 
         assertEquals(10, executionsOf(member.queue(options(false))));
         assertEquals(50_000, member.total(Tally.NONE).executions());
+    }
+
+    @Test
+    void theCheckpointOfAnotherReleaseKeepsItsCountsButCannotPass() {
+        String status = "{\"tally\":" + JsonMapper.DEFAULT.write(new Tally(49_990, 0, 0, 0, SearchStatistics.NONE, 0));
+        JoinedSearch member = join();
+        member.inherit("""
+                {"position":{"state":{"frontier":49990,"bound":50000,"nanos":0,"blocks":[],"failures":{}}},
+                "statuses":{"all":%s}}
+                """.formatted(JsonMapper.DEFAULT.write(status + "}")));
+
+        assertEquals(10, executionsOf(member.queue(options(false))));
+        assertEquals(50_000, member.total(Tally.NONE).executions());
+        assertEquals(1, member.total(Tally.NONE).statistics().texts(Remark.Topic.OUTDATED).size());
     }
 
     @Test

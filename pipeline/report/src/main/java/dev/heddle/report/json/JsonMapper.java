@@ -21,10 +21,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -36,8 +38,9 @@ import java.util.stream.Stream;
  * only the declared types of a record's components, and the records that these types permit, are instantiated.
  *
  * @param directory the directory that paths are relative to, or null to keep paths as they are
+ * @param mayBeNull returns true for the components that may be read as null, by names such as {@code Frame.file}
  */
-public record JsonMapper(Path directory) {
+public record JsonMapper(Path directory, Predicate<String> mayBeNull) {
     /** The mapper that keeps paths as they are. */
     public static final JsonMapper DEFAULT = new JsonMapper(null);
 
@@ -48,6 +51,28 @@ public record JsonMapper(Path directory) {
     private static final Pattern UNSAFE = Pattern.compile("<|[^ -~]");
     private static final Gson GSON = new GsonBuilder().setStrictness(Strictness.STRICT).serializeNulls()
             .disableHtmlEscaping().setObjectToNumberStrategy(reader -> Numerals.parse(reader.nextString())).create();
+
+    /** Thrown if a member cannot be read. Its path leads from the outermost record to that member. */
+    private static final class BadMember extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        private final String path;
+
+        BadMember(String name, RuntimeException cause) {
+            super(cause);
+            path = cause instanceof BadMember inner ? name + "." + inner.path : name;
+        }
+
+        @Override
+        public String getMessage() {
+            return "missing or invalid member " + path;
+        }
+    }
+
+    /** Creates a mapper that reads null for any component. */
+    public JsonMapper(Path directory) {
+        this(directory, component -> true);
+    }
 
     /**
      * Returns a value as JSON. Infinite numbers and NaN become null, paths have forward slashes, and values of other
@@ -139,6 +164,8 @@ public record JsonMapper(Path directory) {
     public <T extends Record> T convert(Object parsed, Class<T> type) {
         try {
             return type.cast(toRecord((Map<?, ?>) parsed, type));
+        } catch (BadMember e) {
+            throw e;
         } catch (ReflectiveOperationException | RuntimeException e) {
             throw new IllegalArgumentException("cannot convert the JSON to a " + type.getSimpleName(), e);
         }
@@ -148,17 +175,35 @@ public record JsonMapper(Path directory) {
         RecordComponent[] components = type.getRecordComponents();
         Object[] values = new Object[components.length];
         for (int i = 0; i < values.length; i++) {
-            String name = components[i].getName();
-            // Files that were stored before an optional component was added lack it.
-            if (!members.containsKey(name) && components[i].getType() != Optional.class) {
-                throw new IllegalArgumentException("missing member " + name);
+            try {
+                values[i] = toComponent(members, components[i]);
+            } catch (RuntimeException e) {
+                throw new BadMember(components[i].getName(), e);
             }
-            values[i] = fromTree(members.get(name), components[i].getGenericType());
         }
         Constructor<?> canonical = type.getDeclaredConstructor(
                 Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
         canonical.setAccessible(true);
         return canonical.newInstance(values);
+    }
+
+    private Object toComponent(Map<?, ?> members, RecordComponent component) {
+        String name = component.getName();
+        Object value = members.get(name);
+        // Files that were stored before an optional component was added lack it.
+        if (value != null || component.getType() == Optional.class) {
+            return fromTree(value, component.getGenericType());
+        }
+        String qualified = component.getDeclaringRecord().getSimpleName() + "." + name;
+        if (!members.containsKey(name) || !mayBeNull.test(qualified)) {
+            throw new IllegalArgumentException("missing member " + name);
+        }
+        return fromTree(null, component.getGenericType());
+    }
+
+    /** Converts an element of a collection, or a key or value of a map. */
+    private Object toElement(Object value, Type declared) {
+        return fromTree(Objects.requireNonNull(value), declared);
     }
 
     private Object fromTree(Object value, Type declared) {
@@ -169,7 +214,7 @@ public record JsonMapper(Path directory) {
             } else if (arguments.length == 2) {
                 return toMap(value, arguments[0], arguments[1]);
             }
-            List<Object> elements = ((List<?>) value).stream().map(element -> fromTree(element, arguments[0])).toList();
+            List<Object> elements = ((List<?>) value).stream().map(one -> toElement(one, arguments[0])).toList();
             return generic.getRawType() == Set.class ? Set.copyOf(elements) : elements;
         }
         Class<?> type = (Class<?>) declared;
@@ -200,9 +245,9 @@ public record JsonMapper(Path directory) {
         SortedMap<Object, Object> map = new TreeMap<>();
         if (value instanceof List<?> pairs) {
             pairs.stream().map(pair -> (List<?>) pair)
-                    .forEach(pair -> map.put(fromTree(pair.get(0), keys), fromTree(pair.get(1), values)));
+                    .forEach(pair -> map.put(toElement(pair.get(0), keys), toElement(pair.get(1), values)));
         } else {
-            ((Map<?, ?>) value).forEach((key, member) -> map.put(fromTree(key, keys), fromTree(member, values)));
+            ((Map<?, ?>) value).forEach((key, member) -> map.put(toElement(key, keys), toElement(member, values)));
         }
         return map;
     }

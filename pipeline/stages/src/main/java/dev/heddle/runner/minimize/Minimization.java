@@ -26,12 +26,14 @@ import dev.heddle.runner.Verification;
 import dev.heddle.runner.explain.Explainer;
 import dev.heddle.runner.minimize.MinimizedFailure.Refusal;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.result.MinimizerSummary;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.verify.ReplayCheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -46,6 +48,19 @@ public record Minimization(RunContext context, Recordings recordings, RunFiles f
      * @param fresh the source of new random executions
      */
     public record Terms(FreshExecutions fresh, MinimizerOptions options) {}
+
+    /** The result of a minimization that was not interrupted. */
+    public record Finished(Schedule shortest, MinimizerSummary.Effort effort) {
+
+        /** Returns empty if the minimization was refused or interrupted, or its result does not replay. */
+        public static Optional<Finished> of(MinimizedFailure result) {
+            Minimized minimized = result.minimized();
+            if (minimized == null || !result.replayable() || minimized.ending() == Minimized.Ending.STOPPED) {
+                return Optional.empty();
+            }
+            return Optional.of(new Finished(recorded(minimized.execution()), MinimizerSummary.Effort.of(minimized)));
+        }
+    }
 
     private static final long SAVE_EVERY_NANOS = 1_000_000_000L;
 
@@ -62,6 +77,19 @@ public record Minimization(RunContext context, Recordings recordings, RunFiles f
     /** Minimizes an execution of the search. */
     public MinimizedFailure run(Execution found, int number) {
         return run(found.schedule(), ScheduleOrigin.FOUND, number, minimizer -> minimizer.run(found));
+    }
+
+    /** Replays, saves and explains the result of an earlier minimization of an execution. */
+    public MinimizedFailure reuse(Execution found, Finished earlier, int number) {
+        return run(found.schedule(), ScheduleOrigin.FOUND, number, minimizer -> {
+            // A stopped minimizer only replays its input.
+            minimizer.stop();
+            Execution shortest = minimizer.run(earlier.shortest).execution();
+            MinimizerSummary.Effort effort = earlier.effort;
+            boolean oneMinimal = effort.oneMinimal() && shortest.events().equals(earlier.shortest.events());
+            return new Minimized(found, shortest, effort.replays(), effort.nanos(), oneMinimal, effort.ending(),
+                    List.of(), Map.of());
+        });
     }
 
     private MinimizedFailure run(

@@ -56,8 +56,7 @@ public record MinimizedFailure(
                     Optional.ofNullable(schedule));
         }
         Objects.requireNonNull(minimized);
-        MinimizerSummary.Effort effort = new MinimizerSummary.Effort(
-                minimized.replays(), minimized.nanos(), minimized.oneMinimal(), minimized.ending());
+        MinimizerSummary.Effort effort = MinimizerSummary.Effort.of(minimized);
         return new MinimizerSummary.Reduced(variant(minimized.execution(), schedule, verification),
                 SavedSchedule.Counts.of(minimized.start().schedule()), effort,
                 others.stream().map(other -> variant(other.execution, other.file, Verification.NONE)).toList());

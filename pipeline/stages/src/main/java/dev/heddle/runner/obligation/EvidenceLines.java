@@ -108,6 +108,12 @@ public record EvidenceLines(SearchEvidence evidence) {
         return lines;
     }
 
+    /** Returns the sentence for the {@linkplain Remark.Topic#OUTDATED reasons} why stored results cannot pass. */
+    public static String ofOutdated(List<String> reasons) {
+        return "these results lack evidence that a pass needs, because an earlier release of Heddle "
+                + Excerpt.ofList(reasons, MAX_NAMED);
+    }
+
     private static Stream<Assessment> ofType(List<Assessment> all, ObligationType type) {
         return all.stream().filter(one -> one.type() == type && !one.subject().isEmpty());
     }

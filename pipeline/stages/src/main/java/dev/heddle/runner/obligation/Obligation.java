@@ -6,7 +6,8 @@ import java.util.List;
 /** A claim about a search for which a pass needs evidence. */
 sealed interface Obligation permits SearchCompleted, SystemReady, ProcessStarted, SessionsCompleted, RequestServed,
         CommandsReplied, DatabaseConnected, SystemExercised, PropertyDecided, Repeatable, WriteVisible, Compared,
-        FaultActed, CallsSurveyed, CallSwept, LoadSustained, TriedUnderLoad, RecoveryJudged, ExecutionsFinished {
+        FaultActed, CallsSurveyed, CallSwept, LoadSustained, TriedUnderLoad, RecoveryJudged, ExecutionsFinished,
+        CheckedByThisRelease {
     ObligationType type();
 
     /** Returns the process, request, property or call that the claim is about, or an empty string. */

@@ -40,6 +40,7 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         ScenarioFacts.Demands demands = scenario.demands();
         List<Obligation> all = new ArrayList<>();
         all.add(new SearchCompleted(completeness.lost));
+        all.addAll(CheckedByThisRelease.allOf(observed));
         all.add(new SystemReady());
         List<String> failed = observed.failedStarts().stream().map(Remark::subject).toList();
         Stream.of(demands.nodes().processes(), demands.nodes().upgraded(), failed).flatMap(List::stream).distinct()

@@ -61,10 +61,10 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         SearchSetup setup = SearchSetup.of(plan.options, target.target(), accepted);
         SearchFiles schedules = new SearchFiles(files, plan.failsOnWarnings, plan.options.keepGoing());
         ScenarioSearch.Result search = new ScenarioSearch(context, target, schedules, plan.distribution)
-                .reportingTo(soFar -> new Counterexamples(setup, soFar, secondsBefore).saveInterimPage())
+                .reportingTo(soFar -> new Counterexamples(setup, soFar, secondsBefore, checkpointer).saveInterimPage())
                 .run(plan.options, accepted::accepts, tally -> plan.evidenceOf(tally, Optional.empty()), checkpointer);
 
-        Counterexamples counterexamples = new Counterexamples(setup, search, secondsBefore);
+        Counterexamples counterexamples = new Counterexamples(setup, search, secondsBefore, checkpointer);
         counterexamples.process(found);
         boolean mayPass = search.failures().isEmpty() && !context.control().stopRequested();
         SearchSummary summary =
@@ -83,11 +83,13 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         private final List<ScenarioWarning> warnings = new ArrayList<>();
 
         /** @param secondsBefore the time from the start of the process to that of the search */
-        Counterexamples(SearchSetup setup, ScenarioSearch.Result search, double secondsBefore) {
+        Counterexamples(SearchSetup setup, ScenarioSearch.Result search, double secondsBefore,
+                Checkpointer checkpointer) {
             this.setup = setup;
             this.search = search;
             this.secondsBefore = secondsBefore;
-            search.failures().forEach(saved -> failures.add(new ScenarioFailure(FuzzRun.this, saved, failures)));
+            search.failures()
+                    .forEach(saved -> failures.add(new ScenarioFailure(FuzzRun.this, saved, failures, checkpointer)));
             search.warnings().forEach(saved -> warnings.add(new ScenarioWarning(FuzzRun.this, saved, warnings.size())));
         }
 

@@ -19,6 +19,7 @@ import dev.heddle.runner.result.SavedSchedule;
 import dev.heddle.runner.save.CounterexampleFiles;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.search.Checkpointer;
 import dev.heddle.runner.verify.ReplayCheck;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -38,6 +39,7 @@ final class ScenarioFailure implements Counterexample {
     private final FailingExecution failing;
     /** All failures in the run, used to number this one. */
     private final List<ScenarioFailure> all;
+    private final Checkpointer checkpointer;
     private final Recordings recordings;
     private final Explainer explainer;
     private @Nullable Path schedule;
@@ -46,9 +48,11 @@ final class ScenarioFailure implements Counterexample {
     private Explanation explanation = Explanation.NONE;
     private @Nullable Path page;
 
-    ScenarioFailure(FuzzRun run, CounterexampleFiles.Saved saved, List<ScenarioFailure> all) {
+    ScenarioFailure(FuzzRun run, CounterexampleFiles.Saved saved, List<ScenarioFailure> all,
+            Checkpointer checkpointer) {
         this.run = run;
         this.all = all;
+        this.checkpointer = checkpointer;
         failing = saved.failing();
         schedule = saved.schedule();
         recordings = new Recordings(run.target());
@@ -73,8 +77,13 @@ final class ScenarioFailure implements Counterexample {
             return;
         }
         Execution found = Execution.of(run.target().target().nodes(), failing.schedule(), violation(), failing.cost());
-        minimized = new Minimization(verifying(), recordings, run.files(), run.plan().minimizing())
-                .run(found, all.indexOf(this));
+        Minimization minimization = new Minimization(verifying(), recordings, run.files(), run.plan().minimizing());
+        int number = all.indexOf(this);
+        MinimizedFailure result = checkpointer.minimized(failing)
+                .map(earlier -> minimization.reuse(found, earlier, number)).filter(MinimizedFailure::replayable)
+                .orElseGet(() -> minimization.run(found, number));
+        minimized = result;
+        Minimization.Finished.of(result).ifPresent(finished -> checkpointer.saveMinimized(failing, finished));
     }
 
     /** Returns true if not even the schedule that the search found reproduces the violation. */
@@ -85,6 +94,11 @@ final class ScenarioFailure implements Counterexample {
     @Override
     public void explain() {
         if (replayableMinimized().isPresent()) {
+            return;
+        }
+        if (isLostByUpgrade()) {
+            explanation = Explanation.untold(violation(), "this release of Heddle does not reproduce the failure;"
+                    + " replay it with the release that found it");
             return;
         }
         if (schedule == null) {
@@ -101,6 +115,15 @@ final class ScenarioFailure implements Counterexample {
         if (verification.contradictsFailure()) {
             explanation = Explanation.NONE;
         }
+    }
+
+    /** Returns true if only an earlier release shows the violation. It has seen it, so the failure stands. */
+    private boolean isLostByUpgrade() {
+        if (!checkpointer.isInherited(failing)) {
+            return false;
+        }
+        return !(recordings.of(failing.schedule()).outcome() instanceof Outcome.Violated replayed
+                && replayed.violation().isRecordedAs(violation().signature()));
     }
 
     @Override

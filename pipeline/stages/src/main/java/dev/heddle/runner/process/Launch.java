@@ -67,6 +67,11 @@ public final class Launch {
         return Stream.of(FreshJvm.CLASS_PATH.split(File.pathSeparator)).map(Path::of).filter(Files::exists).toList();
     }
 
+    /** Returns true for the name of one of Heddle's own jars, with or without a version. */
+    public static boolean isHeddleJar(String name) {
+        return name.matches("heddle(-.*)?\\.jar");
+    }
+
     private static String program() {
         return isJar() ? "java -jar " + quoted(FreshJvm.CLASS_PATH)
                 : quoted(Objects.requireNonNullElse(FreshJvm.SCRIPT, "./heddle"));

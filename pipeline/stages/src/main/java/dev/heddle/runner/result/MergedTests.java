@@ -1,7 +1,9 @@
 package dev.heddle.runner.result;
 
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
 import dev.heddle.runner.Shard;
+import dev.heddle.runner.obligation.EvidenceLines;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
@@ -55,12 +57,18 @@ public record MergedTests(List<RunResult> results) {
         Caveats caveats =
                 new Caveats(suites().flatMap(suite -> suite.caveats().remarks().stream()).collect(Collectors.toSet()));
         Verdict ofShards = missingShards().map(Verdict::inconclusive).orElse(Verdict.PASS);
-        Verdict verdict = Verdict.worstOf(List.of(ofShards, policy.judge(verdicts)));
+        Verdict verdict = Verdict.worstOf(List.of(ofShards, policy.judge(verdicts), ofOutdated(caveats)));
         if (!verdict.equals(ofShards)) {
             missingShards().ifPresent(notes);
         }
         SuiteSummary sum = new SuiteSummary(0, verdicts, caveats, Optional.empty());
         return RunResult.ofSuite(verdict, policy.shard(), sum.savePages(out, verdict, notes));
+    }
+
+    private static Verdict ofOutdated(Caveats caveats) {
+        List<String> reasons = Remark.Topic.OUTDATED.textsIn(caveats.remarks());
+        return reasons.isEmpty() ? Verdict.PASS
+                : Verdict.inconclusive(EvidenceLines.ofOutdated(reasons) + "; delete them, and run the tests again");
     }
 
     private Stream<SuiteSummary> suites() {

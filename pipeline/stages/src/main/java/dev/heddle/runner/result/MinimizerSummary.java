@@ -39,6 +39,10 @@ public sealed interface MinimizerSummary {
     /** The work of the minimizer; {@link Minimized} describes the components. */
     record Effort(long replays, long nanos, boolean oneMinimal, Minimized.Ending ending) {
 
+        public static Effort of(Minimized minimized) {
+            return new Effort(minimized.replays(), minimized.nanos(), minimized.oneMinimal(), minimized.ending());
+        }
+
         /** Returns a note in parentheses if minimization ended early, or an empty string otherwise. */
         public String earlyEnd() {
             return switch (ending) {

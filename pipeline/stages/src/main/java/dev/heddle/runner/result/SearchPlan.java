@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -16,6 +17,10 @@ import java.util.function.BinaryOperator;
  * @param values the options and class checksums, by name; empty for an option that was not given
  */
 public record SearchPlan(SortedMap<String, String> values) {
+    public static final String SEED = "--seed";
+    /** The name of the value that changes with the release of Heddle. */
+    public static final String HEDDLE = "the checksum of Heddle";
+
     private static final int MAX_CHANGES_NAMED = 5;
 
     public SearchPlan {
@@ -48,8 +53,13 @@ public record SearchPlan(SortedMap<String, String> values) {
         });
     }
 
+    /** Returns true if the other settings are those of the same build of Heddle. */
+    public boolean hasSameHeddle(SearchPlan other) {
+        return Objects.equals(values.get(HEDDLE), other.values.get(HEDDLE));
+    }
+
     /**
-     * Compares the settings with those of the search that is to be resumed.
+     * Compares the settings with those of the search that is to be resumed. Heddle itself may have changed.
      *
      * @throws UsageException if a value differs
      */
@@ -57,7 +67,7 @@ public record SearchPlan(SortedMap<String, String> values) {
         List<String> changes = new ArrayList<>();
         values.forEach((name, value) -> {
             String before = saved.values.getOrDefault(name, "");
-            if (!before.equals(value)) {
+            if (!before.equals(value) && !name.equals(HEDDLE)) {
                 changes.add(name + " was " + shown(before) + ", and is now " + shown(value));
             }
         });

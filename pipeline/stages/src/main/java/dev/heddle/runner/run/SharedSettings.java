@@ -45,7 +45,10 @@ final class SharedSettings {
         String target = subject.target();
         values.put("the target", target);
         values.put("the list of accepted failures", String.join("; ", given.accepted().signatures(target)));
-        List<Path> classes = Stream.concat(Launch.classPath().stream(), request.classPath().stream()).toList();
+        Stream<Path> own = Stream.concat(
+                Launch.classPath().stream(), request.classPath().stream().filter(SharedSettings::isHeddleJar));
+        values.put(SearchPlan.HEDDLE, own.map(SharedSettings::checksum).collect(Collectors.joining()));
+        List<Path> classes = request.classPath().stream().filter(path -> !isHeddleJar(path)).toList();
         values.put("the list of jars", classes.stream().map(SharedSettings::name).collect(Collectors.joining(", ")));
         classes.forEach(path -> values.merge("the checksum of the classpath entry " + name(path),
                 checksum(path), String::concat));
@@ -60,6 +63,10 @@ final class SharedSettings {
         values.put(Settings.SHARD.option(), String.join(",", request.settings().texts(Settings.SHARD)));
         values.put("--join", task.peers().isPresent() ? "set" : "");
         return new SearchPlan(values);
+    }
+
+    private static boolean isHeddleJar(Path path) {
+        return Launch.isHeddleJar(name(path));
     }
 
     private static String name(Path path) {

@@ -2,20 +2,21 @@ package dev.heddle.runner.search;
 
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.search.BatchFailure;
 import dev.heddle.harness.search.BatchId;
 import dev.heddle.harness.search.Checkpoint;
 import dev.heddle.harness.search.FailingExecution;
-import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.harness.support.file.WholeFile;
-import dev.heddle.report.json.Json;
-import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.minimize.Minimization;
 import dev.heddle.runner.result.LastGrowth;
+import dev.heddle.runner.result.MinimizerSummary;
 import dev.heddle.runner.result.SearchPlan;
+import dev.heddle.runner.stored.StoredFormat;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -24,33 +25,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * The files from which a search is resumed, in the subdirectory {@code checkpoint} of its run.
  *
  * <p>Each failure has a file of its own, which is written once. The index names those files, and is replaced last and
- * atomically, so a process that is killed at any moment leaves a consistent checkpoint. A lock keeps a second process
- * from continuing the same search.
+ * atomically, so a process that is killed at any moment leaves a consistent checkpoint. A failure that has been
+ * minimized has a second file. A lock keeps a second process from continuing the same search.
  */
 public final class CheckpointFiles implements AutoCloseable {
     private static final String DIRECTORY = "checkpoint";
     private static final String INDEX = "search.json";
     private static final String CODE = "code.json";
     private static final String FAILURE_PREFIX = "failure-";
-
-    /** The format version. Increase it whenever a record that is part of a checkpoint changes. */
-    private static final int VERSION = 2;
-    private static final String VERSION_KEY = "heddleCheckpoint";
-    private static final String CONTENT_KEY = "content";
+    private static final String MINIMIZED_PREFIX = "minimized-";
+    private static final Pattern FAILURE_NAME = Pattern.compile(FAILURE_PREFIX + "[0-9a-f-]+\\.json");
 
     private final Path directory;
     private final SearchPlan settings;
     private final FileChannel lock;
+    private final Map<String, Minimization.Finished> minimized = new HashMap<>();
     private List<String> failureFiles = List.of();
 
     /**
@@ -60,26 +61,39 @@ public final class CheckpointFiles implements AutoCloseable {
      */
     record Progress(Checkpoint checkpoint, String shared, LastGrowth growth) {}
 
-    /** @param code the names of the code that the search has reached */
-    record Contents(Progress progress, List<BatchFailure> failures, Set<String> code) {}
+    /**
+     * The state of a search at its last checkpoint.
+     *
+     * @param code the names of the code that the search has reached
+     * @param isUpgraded true if another release of Heddle has written the checkpoint
+     */
+    record Contents(Progress progress, List<BatchFailure> failures, Set<String> code, boolean isUpgraded) {}
 
-    private record Index(SearchPlan settings, Progress progress, List<String> failureFiles) {}
+    private record Index(SearchPlan settings, Progress progress, List<String> failureFiles) {
+        Index {
+            if (!failureFiles.stream().allMatch(FAILURE_NAME.asMatchPredicate())) {
+                throw new IllegalArgumentException("invalid name of a failure's file");
+            }
+        }
+    }
+
+    private record StoredMinimization(String shortest, MinimizerSummary.Effort effort) {}
 
     private record Code(Set<String> reached) {}
 
-    private record StoredFailure(BatchId batch, Outcome.Violated outcome, String schedule, String signature, long cost,
-            String trial, FailingExecution.Standing standing) {
+    private record StoredFailure(BatchId batch, long execution, Outcome.Violated outcome, String schedule,
+            String signature, long cost, String trial, FailingExecution.Standing standing) {
 
         static StoredFailure of(BatchFailure found) {
             FailingExecution failing = found.failing();
-            return new StoredFailure(found.batch(), (Outcome.Violated) failing.outcome(),
+            return new StoredFailure(found.batch(), failing.execution(), (Outcome.Violated) failing.outcome(),
                     ScheduleFormat.write(failing.schedule()), failing.signature(), failing.cost(), failing.trial(),
                     failing.standing());
         }
 
-        BatchFailure restored(String file) throws ScheduleException {
-            return new BatchFailure(batch, new FailingExecution(batch.number(), outcome,
-                    ScheduleFormat.parse(schedule, file, Faults.VOCABULARY), signature, cost, trial, standing));
+        BatchFailure restored(Path file) {
+            return new BatchFailure(batch,
+                    new FailingExecution(execution, outcome, parse(schedule, file), signature, cost, trial, standing));
         }
     }
 
@@ -108,13 +122,26 @@ public final class CheckpointFiles implements AutoCloseable {
     }
 
     /**
-     * Returns the settings of the search in a run's directory, or empty if it has no checkpoint.
+     * Returns the seed of the search in a run's directory, or empty if it has no checkpoint.
      *
      * @throws UsageException if the checkpoint cannot be read
      */
-    public static Optional<SearchPlan> settingsIn(Path run) {
+    public static Optional<Long> seedIn(Path run) {
+        try {
+            return settingsIn(run).map(saved -> Long.valueOf(saved.values().getOrDefault(SearchPlan.SEED, "")));
+        } catch (NumberFormatException e) {
+            throw corrupt(run, new IllegalArgumentException("missing or invalid seed", e));
+        }
+    }
+
+    static Optional<SearchPlan> settingsIn(Path run) {
         Path file = run.resolve(DIRECTORY).resolve(INDEX);
         return Files.exists(file) ? Optional.of(read(file, Index.class).settings) : Optional.empty();
+    }
+
+    /** Returns the error for a run's checkpoint, if a part of its index turns out to be damaged. */
+    static UsageException corrupt(Path run, IllegalArgumentException cause) {
+        return StoredFormat.CHECKPOINT.corrupt(run.resolve(DIRECTORY).resolve(INDEX), cause);
     }
 
     /**
@@ -131,14 +158,22 @@ public final class CheckpointFiles implements AutoCloseable {
         List<BatchFailure> failures = new ArrayList<>();
         for (String name : index.failureFiles) {
             Path file = directory.resolve(name);
-            try {
-                failures.add(read(file, StoredFailure.class).restored(file.toString()));
-            } catch (ScheduleException e) {
-                throw corrupt(file, e);
-            }
+            failures.add(read(file, StoredFailure.class).restored(file));
         }
+        failures.forEach(found -> readMinimized(minimizedName(found.failing())));
         failureFiles = index.failureFiles;
-        return Optional.of(new Contents(index.progress, failures, read(directory.resolve(CODE), Code.class).reached));
+        Set<String> code = read(directory.resolve(CODE), Code.class).reached;
+        boolean isUpgraded = !settings.hasSameHeddle(index.settings);
+        List<BatchFailure> kept = isUpgraded ? BatchFailure.inherited(failures) : failures;
+        return Optional.of(new Contents(index.progress, kept, code, isUpgraded));
+    }
+
+    private void readMinimized(String name) {
+        Path file = directory.resolve(name);
+        if (Files.exists(file)) {
+            StoredMinimization stored = read(file, StoredMinimization.class);
+            minimized.put(name, new Minimization.Finished(parse(stored.shortest, file), stored.effort));
+        }
     }
 
     /** Saves the code that the search has reached. Call this before the first {@link #write}, and if it has grown. */
@@ -157,40 +192,53 @@ public final class CheckpointFiles implements AutoCloseable {
         write(INDEX, new Index(settings, progress, names));
         failureFiles = names;
         OutputFiles.deleteEarlier(directory, name -> name.startsWith(FAILURE_PREFIX) && !names.contains(name));
+        List<String> kept = failures.stream().map(found -> minimizedName(found.failing())).toList();
+        OutputFiles.deleteEarlier(directory, name -> name.startsWith(MINIMIZED_PREFIX) && !kept.contains(name));
     }
 
     private String writeIfNew(BatchFailure found) throws IOException {
-        String identity = found.batch() + " " + found.failing().kind();
-        String name = FAILURE_PREFIX + UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)) + ".json";
+        String name = fileName(FAILURE_PREFIX, found.batch() + " " + found.failing().kind());
         if (!failureFiles.contains(name)) {
             write(name, StoredFailure.of(found));
         }
         return name;
     }
 
+    /** Returns the finished minimization of a failure, if one was read or written. */
+    Optional<Minimization.Finished> minimized(FailingExecution failing) {
+        return Optional.ofNullable(minimized.get(minimizedName(failing)));
+    }
+
+    void writeMinimized(FailingExecution failing, Minimization.Finished finished) throws IOException {
+        String name = minimizedName(failing);
+        write(name, new StoredMinimization(ScheduleFormat.write(finished.shortest()), finished.effort()));
+        minimized.put(name, finished);
+    }
+
+    /** The name does not depend on the failure's batch or on the text of its schedule, which an upgrade may change. */
+    private static String minimizedName(FailingExecution failing) {
+        return fileName(MINIMIZED_PREFIX, failing.execution() + " " + failing.kind());
+    }
+
+    private static String fileName(String prefix, String identity) {
+        return prefix + UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)) + ".json";
+    }
+
     private void write(String name, Record content) throws IOException {
-        Json json = new Json().put(VERSION_KEY, VERSION).put(CONTENT_KEY, content);
         OutputFiles.requireReplaceable(directory.resolve(name));
-        WholeFile.writeDurably(directory.resolve(name), JsonMapper.DEFAULT.write(json) + "\n");
+        WholeFile.writeDurably(directory.resolve(name), StoredFormat.CHECKPOINT.write(content, directory));
     }
 
     private static <T extends Record> T read(Path file, Class<T> type) {
-        try {
-            Map<String, Object> json = JsonMapper.parse(Files.readString(file));
-            if (!(json.get(VERSION_KEY) instanceof Integer version && version <= VERSION)) {
-                throw new UsageException(file + " was written by a later release of Heddle; resume the search with"
-                        + " that release, or start a new one in another directory");
-            }
-            return JsonMapper.DEFAULT.convert(json.get(CONTENT_KEY), type);
-        } catch (IOException e) {
-            throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
-        } catch (IllegalArgumentException e) {
-            throw corrupt(file, e);
-        }
+        return StoredFormat.CHECKPOINT.read(file, type);
     }
 
-    private static UsageException corrupt(Path file, Exception cause) {
-        return new UsageException(file + " is corrupt; start a new search in another directory", cause);
+    private static Schedule parse(String schedule, Path file) {
+        try {
+            return ScheduleFormat.parse(schedule, "its schedule", Faults.VOCABULARY);
+        } catch (ScheduleException e) {
+            throw StoredFormat.CHECKPOINT.corrupt(file, e);
+        }
     }
 
     @Override

@@ -2,10 +2,12 @@ package dev.heddle.runner.search;
 
 import dev.heddle.harness.search.BatchFailure;
 import dev.heddle.harness.search.Checkpoint;
+import dev.heddle.harness.search.FailingExecution;
 import dev.heddle.harness.search.Search;
 import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.minimize.Minimization;
 import dev.heddle.runner.result.LastGrowth;
 import dev.heddle.runner.result.SearchPlan;
 import dev.heddle.runner.save.RunFiles;
@@ -80,9 +82,45 @@ public final class Checkpointer implements AutoCloseable {
                 throw new UsageException("cannot resume the search in " + run.directory() + ": it was too short to"
                         + " write a checkpoint; start a new search in another directory");
             }
+            if (resumed.isPresent() && resumed.get().isUpgraded()) {
+                adoptMinimizations(resumed.get().failures());
+            }
             putResultsAside(run.directory());
         } catch (IOException e) {
             throw new UsageException("cannot resume the search: " + FileErrors.words(e), e);
+        }
+    }
+
+    private void adoptMinimizations(List<BatchFailure> failures) throws IOException {
+        for (EarlierMinimizations.Pair pair : EarlierMinimizations.in(run.directory())) {
+            for (BatchFailure found : failures) {
+                FailingExecution failing = found.failing();
+                if (pair.found().equals(failing.schedule()) && minimized(failing).isEmpty()) {
+                    open().writeMinimized(failing, pair.finished());
+                }
+            }
+        }
+    }
+
+    /** Returns true if an earlier release of Heddle has found a failure. */
+    public boolean isInherited(FailingExecution failing) {
+        return resumed.stream().flatMap(contents -> contents.failures().stream())
+                .anyMatch(found -> found.isInherited() && found.failing().equals(failing));
+    }
+
+    /** Returns the minimization of a failure, if an earlier process of the search has finished it. */
+    public Optional<Minimization.Finished> minimized(FailingExecution failing) {
+        return files == null ? Optional.empty() : files.minimized(failing);
+    }
+
+    /** Adds a finished minimization to the checkpoint, if there is one. */
+    public void saveMinimized(FailingExecution failing, Minimization.Finished finished) {
+        try {
+            if (files != null) {
+                files.writeMinimized(failing, finished);
+            }
+        } catch (IOException e) {
+            notes.accept("cannot add a minimized schedule to the checkpoint: " + FileErrors.words(e));
         }
     }
 

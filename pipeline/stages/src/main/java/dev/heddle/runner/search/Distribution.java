@@ -44,6 +44,9 @@ public interface Distribution {
     /** Restores a {@link #sharedState}, unless a running process has a newer one. Call this before {@link #queue}. */
     default void restore(String sharedState) {}
 
+    /** Like {@link #restore}, for the state that an earlier release of Heddle has saved. */
+    default void inherit(String sharedState) {}
+
     /** Returns the counts of all processes so far, given the local ones. Each execution is counted once. */
     default Tally total(Tally own) {
         return own;

@@ -4,6 +4,7 @@ import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
+import dev.heddle.harness.search.Checkpoint;
 import dev.heddle.harness.search.ExecutionProfiler;
 import dev.heddle.harness.search.Search;
 import dev.heddle.harness.search.SearchOptions;
@@ -18,6 +19,7 @@ import dev.heddle.harness.world.error.StartFailure;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.obligation.ObligationType;
 import dev.heddle.runner.obligation.SearchEvidence;
@@ -84,7 +86,7 @@ public final class ScenarioSearch {
     public Result run(SearchOptions options, Predicate<String> accepted, Function<Tally, SearchEvidence> evidence,
             Checkpointer checkpointer) {
         Optional<CheckpointFiles.Contents> earlier = checkpointer.resumed();
-        earlier.ifPresent(contents -> distribution.restore(contents.progress().shared()));
+        earlier.ifPresent(contents -> restoreShared(contents, checkpointer));
         Function<Tally, MissingEvidence> missing = evidence.andThen(SearchEvidence::missing);
         Search search = new Search(target::forWorker, options, distribution.queue(options))
                 .extendedBy(target.source().extensions()).accepting(accepted)
@@ -123,11 +125,29 @@ public final class ScenarioSearch {
         return new Result(failures, files.warnings(), total, nanos, growth.lines(), growth.last());
     }
 
+    private void restoreShared(CheckpointFiles.Contents earlier, Checkpointer checkpointer) {
+        try {
+            if (earlier.isUpgraded()) {
+                distribution.inherit(earlier.progress().shared());
+            } else {
+                distribution.restore(earlier.progress().shared());
+            }
+        } catch (IllegalArgumentException e) {
+            throw CheckpointFiles.corrupt(checkpointer.directory().orElseThrow(), e);
+        }
+    }
+
     private void resume(Search search, CheckpointFiles.Contents earlier) {
-        Tally tally = earlier.progress().checkpoint().tally();
-        search.resumingAt(earlier.progress().checkpoint(), earlier.failures());
+        Checkpoint checkpoint = earlier.progress().checkpoint();
+        String note = "resuming the search after " + Quantity.ofTime(checkpoint.tally().nanos());
+        if (earlier.isUpgraded()) {
+            Shard shard = distribution.shard();
+            checkpoint = checkpoint.inherited(shard.number() - 1 + checkpoint.tally().executions() * shard.of());
+            note += " with another release of Heddle; it keeps its failures and executions, but not its trials";
+        }
+        search.resumingAt(checkpoint, earlier.failures());
         growth.resume(earlier.code(), earlier.progress().growth());
-        context.listener().note("resuming the search after " + Quantity.ofTime(tally.nanos()));
+        context.listener().note(note);
     }
 
     private void adviseResuming(Path directory) {

@@ -2,9 +2,8 @@ package dev.heddle.runner.search;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.search.Tally;
-import dev.heddle.runner.result.ResultFile;
-import dev.heddle.runner.result.SearchSummary;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -16,17 +15,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of earlier releases. Their search of a cluster met a known defect, and had a cautious execution. */
+/** The checkpoint of an earlier release. Its search of a cluster met a known defect, and had a cautious execution. */
 class StoredSearchesTest {
     private static final List<String> DEFECT = List.of("known defect long-pause");
-
-    @Test
-    void aResultOfVersion12KeepsItsFindingsAndCounts() throws URISyntaxException {
-        SearchSummary search = ResultFile.read(stored("result-12.json")).search().orElseThrow();
-
-        assertEquals(DEFECT, search.warnings().stream().map(warning -> warning.found().signature()).toList());
-        assertCounts(search.tally());
-    }
 
     @Test
     void aCheckpointOfVersion1KeepsItsFindingsAndCounts(@TempDir Path run) throws IOException, URISyntaxException {
@@ -41,6 +32,12 @@ class StoredSearchesTest {
 
             assertEquals(DEFECT, contents.failures().stream().map(found -> found.failing().signature()).toList());
             assertCounts(contents.progress().checkpoint().tally());
+            assertEquals(List.of("excused any violation after the known defect long-pause"),
+                    contents.progress().checkpoint().tally().statistics().texts(Remark.Topic.OUTDATED));
+
+            files.writeCode(contents.code());
+            files.write(contents.progress(), contents.failures());
+            assertEquals(contents, files.read().orElseThrow(), "it reads back what it writes");
         }
     }
 
