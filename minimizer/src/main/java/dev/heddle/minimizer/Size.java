@@ -5,6 +5,8 @@ import dev.heddle.harness.inject.fault.ServiceFault;
 import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.CodePoint;
+import dev.heddle.harness.schedule.event.Preempt;
 import java.util.Comparator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,6 +60,15 @@ final class Size {
     }
 
     private static String text(Execution execution) {
-        return execution.events().stream().map(At::withoutCall).map(Event::line).collect(Collectors.joining("\n"));
+        return execution.events().stream().map(Size::withoutNames).map(Event::line).collect(Collectors.joining("\n"));
+    }
+
+    /** Leaves out the names of calls and methods, so that they do not decide which schedule is the smaller. */
+    private static Event withoutNames(Event event) {
+        if (At.plain(event) instanceof Preempt preempt) {
+            Preempt bare = preempt.at(CodePoint.UNKNOWN);
+            return event instanceof At at ? at.with(bare) : bare;
+        }
+        return At.withoutCall(event);
     }
 }

@@ -13,6 +13,8 @@ import dev.heddle.harness.schedule.event.Postpone;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.schedule.event.Run;
 import dev.heddle.harness.schedule.event.SpuriousWakeup;
+import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.MessageValues;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Arrival;
 import dev.heddle.harness.world.delivery.Channel;
@@ -30,7 +32,19 @@ public enum Match {
     /** Requires the same actors, text and occurrence number (the {@code #1} in a schedule). */
     EXACT,
     /** Prefers the same occurrence, and falls back to the earliest with the same actors and text. */
-    EARLIEST;
+    EARLIEST,
+    /** Like {@link #EARLIEST}, for a text that differs because fields were renamed or added. */
+    SAME_VALUES,
+    /** Like {@link #EARLIEST}, for any text that begins with the same word. */
+    SAME_KIND;
+
+    private boolean hasText(Pending pending, String text) {
+        return switch (this) {
+            case EXACT, EARLIEST -> pending.hasText(text);
+            case SAME_VALUES -> !pending.hasText(text) && MessageValues.areKept(text, Secrets.mask(pending.text()));
+            case SAME_KIND -> MessageValues.haveSameKind(text, Secrets.mask(pending.text()));
+        };
+    }
 
     /** Returns the action for an event, or null if it is not possible now. */
     public @Nullable Action find(Event event, World world) {
@@ -87,7 +101,7 @@ public enum Match {
         Message earliest = null;
         for (int i = 0; i < channel.choices(); i++) {
             Message message = channel.get(i);
-            if (!message.hasText(envelope.text())) {
+            if (!hasText(message, envelope.text())) {
                 continue;
             }
             if (message.occurrence() == envelope.occurrence()) {
@@ -104,7 +118,7 @@ public enum Match {
     private <P extends Pending> @Nullable P pick(List<P> candidates, String text, int occurrence) {
         P earliest = null;
         for (P candidate : candidates) {
-            if (!candidate.hasText(text)) {
+            if (!hasText(candidate, text)) {
                 continue;
             }
             if (candidate.occurrence() == occurrence) {

@@ -31,7 +31,7 @@ public interface Judge {
         return Optional.empty();
     }
 
-    /** Returns the schedules that take the place of a script whose replay has just missed its call. */
+    /** Returns the schedules that take the place of a script whose replay has just shown no violation. */
     default List<Schedule> variants(Schedule script) {
         return List.of();
     }

@@ -40,11 +40,11 @@ public record ScheduleText(Schedule schedule, String text, List<Integer> eventLi
     }
 
     /**
-     * Returns the text with some events replaced. All other lines and all comments stay, and so does the origin.
+     * Returns the text with a seed, and with some events replaced. All other lines and all comments stay, and so does the origin.
      *
      * @param replacements by the 1-based number of an event, the events that take its place; none to remove it
      */
-    public String replacing(Map<Integer, List<Event>> replacements) {
+    public String replacing(long seed, Map<Integer, List<Event>> replacements) {
         ScheduleLines reader = ScheduleLines.of(text);
         List<String> result = new ArrayList<>();
         List<String> contents = new ArrayList<>();
@@ -56,8 +56,10 @@ public record ScheduleText(Schedule schedule, String text, List<Integer> eventLi
             event += isEvent ? 1 : 0;
             List<Event> others = isEvent ? replacements.get(event) : null;
             if (others == null) {
-                result.add(line);
-                contents.add(reader.read(line).content());
+                boolean isOldSeed = reader.read(line).content().startsWith("seed: ") && seed != schedule.header().seed();
+                String kept = isOldSeed ? line.replaceFirst("[-+]?[0-9]+", Long.toString(seed)) : line;
+                result.add(kept);
+                contents.add(reader.read(kept).content());
             } else {
                 result.addAll(replaced(line, reader.read(line).comment(), others));
                 others.forEach(other -> contents.add(other.line()));
@@ -80,8 +82,8 @@ public record ScheduleText(Schedule schedule, String text, List<Integer> eventLi
         if (comment.isEmpty()) {
             return lines;
         }
-        if (!lines.isEmpty() && ScheduleLine.of(lines.getFirst() + comment).comment().equals(comment)) {
-            lines.set(0, lines.getFirst() + comment);
+        if (!lines.isEmpty() && ScheduleLine.of(lines.getLast() + comment).comment().equals(comment)) {
+            lines.set(lines.size() - 1, lines.getLast() + comment);
         } else {
             lines.addFirst(indent + comment.strip());
         }

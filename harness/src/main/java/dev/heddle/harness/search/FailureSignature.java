@@ -3,6 +3,7 @@ package dev.heddle.harness.search;
 import dev.heddle.harness.inject.fault.HitCalls;
 import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.replay.Retiming;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.event.At;
@@ -65,6 +66,12 @@ public record FailureSignature(String kind, List<String> locations, List<String>
     private static String withoutValues(String text) {
         String shorter = VALUE.matcher(text).replaceAll("#");
         return shorter.equals(text) ? text.strip().replaceAll("#+", "#") : withoutValues(shorter);
+    }
+
+    /** Returns the lines by which a user can accept this failure of a schedule, beginning with its own. */
+    Stream<String> acceptingLines(Schedule schedule) {
+        Stream<FailureSignature> fewer = Retiming.namedFaults(schedule).isEmpty() ? Stream.empty() : withFewerFaults();
+        return Stream.concat(Stream.of(this), fewer).map(FailureSignature::toString);
     }
 
     /**

@@ -9,7 +9,6 @@ import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.check.Checker;
 import dev.heddle.harness.run.replay.ReplayCost;
-import dev.heddle.harness.run.replay.Retiming;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.search.ledger.FailureHistory;
@@ -28,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The reporter of one job. It turns the worker's last execution into failures and tallies for the search. */
 final class JobReporter implements Reporter {
@@ -336,10 +334,6 @@ final class JobReporter implements Reporter {
 
     /** Returns the accepted signature that explains a failure, or else its own. */
     private String asAccepted(FailureSignature signature, Schedule schedule) {
-        if (Retiming.namedFaults(schedule).isEmpty()) {
-            return signature.toString();
-        }
-        return Stream.concat(Stream.of(signature), signature.withFewerFaults()).map(FailureSignature::toString)
-                .filter(supervisor::accepts).findFirst().orElse(signature.toString());
+        return signature.acceptingLines(schedule).filter(supervisor::accepts).findFirst().orElse(signature.toString());
     }
 }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ClientHistory {
     /** The operations whose command a handler has accepted. */
     final BitSet handled = new BitSet();
+    final BitSet waited = new BitSet();
     /** The operations whose reply had the status that the client expected. */
     final BitSet asExpected = new BitSet();
     final List<WireExchange> exchanges = new ArrayList<>();
@@ -52,6 +53,7 @@ final class ClientHistory {
         events.clear();
         named.clear();
         handled.clear();
+        waited.clear();
         asExpected.clear();
         origins.clear();
         arrived.clear();
@@ -150,7 +152,7 @@ final class ClientHistory {
         try {
             return system.command(client, node, text, operation);
         } catch (IllegalArgumentException refusal) {
-            throw new UnknownCommandException(refusal);
+            throw new UnknownCommandException(text, refusal);
         }
     }
 

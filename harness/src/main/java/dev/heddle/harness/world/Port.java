@@ -272,6 +272,17 @@ public final class Port {
         }
     }
 
+    /** Reports that a client's command has to wait, because its receiver has not started yet. */
+    public void commandWaits(int operation) {
+        if (operation != Response.NO_OPERATION) {
+            clients.waited.set(operation);
+        }
+    }
+
+    public boolean hasWaited(int operation) {
+        return clients.waited.get(operation);
+    }
+
     public boolean wasHandled(int operation) {
         return clients.handled.get(operation);
     }

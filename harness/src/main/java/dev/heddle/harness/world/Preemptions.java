@@ -1,6 +1,7 @@
 package dev.heddle.harness.world;
 
 import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.CodePoint;
 import dev.heddle.harness.schedule.event.Depth;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.world.delivery.Endpoint;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +49,11 @@ public final class Preemptions {
     /** The preempted code that may resume before its usual time. */
     private final List<Suspended> suspended = new ArrayList<>();
 
-    /** The event for the preemption that is about to begin, if that may end early; otherwise null. */
+    /** The event for the preemption that is about to begin, if its length may differ; otherwise null. */
     private @Nullable Preempt beginning;
+
+    private UnaryOperator<String> methodAt = location -> "";
+    private @Nullable Consumer<Reached> observer;
 
     /** The node that takes the current step, or null unless that step is a delivery. */
     private @Nullable Node stepping;
@@ -141,6 +147,23 @@ public final class Preemptions {
         suspended.clear();
         beginning = null;
         preemptor = null;
+        observer = null;
+    }
+
+    /** Sets the function that returns the running method with a source location, or an empty string. */
+    public void findMethodsBy(UnaryOperator<String> function) {
+        methodAt = function;
+    }
+
+    /** Describes the operation that the running code is about to perform. This walks its stack. */
+    public CodePoint pointOf(Reached operation) {
+        Site site = operation.site();
+        return CodePoint.of(methodAt.apply(site.location()), site.variable(), site.writes());
+    }
+
+    /** Reports all further operations of this execution. */
+    public void observe(Consumer<Reached> listener) {
+        observer = listener;
     }
 
     /**
@@ -208,7 +231,7 @@ public final class Preemptions {
     /** Begins the preemption that {@link #reach} has asked for. */
     public void suspend(Endpoint owner, String location, Runnable resume) {
         dependOn(location);
-        Pending resumption = new Resumption(owner, location);
+        Pending resumption = new Resumption(owner, location, beginning == null ? 0 : beginning.nanos());
         port.ready(resumption, () -> {
             resumption.choicePoint().forgetTarget();
             resume.run();
@@ -250,10 +273,15 @@ public final class Preemptions {
         return planned.isEmpty() ? null : planned.iterator().next().event;
     }
 
+    /** Returns the number of planned preemptions whose locations have not been reached. */
+    public int missed() {
+        return planned.size();
+    }
+
     /** Returns false if no preemption can happen, so that running code need not call {@link #reach}. */
     public boolean arePossible() {
         boolean isSearching = preemptor != null && preemptor.isActive();
-        return isSearching || !planned.isEmpty();
+        return isSearching || !planned.isEmpty() || observer != null;
     }
 
     /**
@@ -264,6 +292,9 @@ public final class Preemptions {
     public boolean reach(Reached operation, BooleanSupplier canStop) {
         if (operation.owner().isOnServer()) {
             return false;
+        }
+        if (observer != null) {
+            observer.accept(operation);
         }
         boolean isDue = countDownPlanned(operation.owner(), operation.site().location());
         if (isDue) {
@@ -303,7 +334,7 @@ public final class Preemptions {
             next.occurrencesLeft--;
             if (next.occurrencesLeft == 0) {
                 planned.remove(here.remove(i));
-                beginning = next.event.steps() > 0 ? next.event : null;
+                beginning = next.event.steps() > 0 || next.event.nanos() > 0 ? next.event : null;
                 due = true;
             }
         }

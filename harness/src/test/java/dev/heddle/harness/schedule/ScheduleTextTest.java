@@ -78,14 +78,15 @@ class ScheduleTextTest {
     void replacingEventsKeepsTheOtherLinesTheCommentsAndTheOrigin() throws ScheduleException {
         String saved = ("# licence\n" + found()).replace("boot n1", "  boot   n1 # first").replace("#1", "#1 # last")
                 .replace("two\n", "two\t# second\n").replace("\n", "\r\n");
-        assertEquals(saved, read(saved).replacing(Map.of()));
+        assertEquals(saved, read(saved).replacing(1, Map.of()));
 
         String changed = read(saved)
-                .replacing(Map.of(1, events("boot n2"), 2, events("command c1 -> n2 buy"), 3, List.of()));
+                .replacing(-5, Map.of(1, events("boot n2"), 2, events("command c1 -> n2 buy"), 3, List.of()));
         assertTrue(changed.startsWith("# licence\r\nheddle-schedule 1\r\n"), changed);
         assertTrue(changed.endsWith("\r\n  boot n2 # first\r\n# second\r\ncommand c1 -> n2 buy\r\n# last\r\n"),
                 changed);
         assertEquals(ScheduleOrigin.FOUND, read(changed).origin());
+        assertEquals(-5, read(changed).schedule().header().seed());
     }
 
     @Test

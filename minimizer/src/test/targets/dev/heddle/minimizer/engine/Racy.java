@@ -128,7 +128,7 @@ public final class Racy implements Target, TargetSystem, NodeView {
                 new Site("Racy.java:7", "", true, Granularity.MEMORY), null, Preemptions.Sharing.SHARED), () -> true)) {
             Thread thread = Thread.currentThread();
             preempted = () -> thread;
-            world.port().ready(new Resumption(self, "Racy.java:7"), () -> world.threads().resume(preempted));
+            world.port().ready(new Resumption(self, "Racy.java:7", 0), () -> world.threads().resume(preempted));
             world.threads().suspend(preempted);
             preempted = null;
             if (!self.node().up()) {

@@ -5,12 +5,14 @@ import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
 import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.replay.Replayer;
 import dev.heddle.harness.run.replay.Retiming;
+import dev.heddle.harness.run.replay.Variant;
 import dev.heddle.harness.run.trace.ExecutionRecord;
 import dev.heddle.harness.run.trace.ExecutionRecorder;
 import dev.heddle.harness.schedule.Event;
@@ -21,11 +23,13 @@ import dev.heddle.harness.search.watchdog.Heartbeat;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
+import dev.heddle.harness.world.error.UnknownCommandException;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import dev.heddle.report.explanation.Explanation;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +37,41 @@ import org.jspecify.annotations.Nullable;
 /**
  * A replay of one schedule, on a separate thread.
  *
- * @param lenient true to skip events that are not possible
  * @param times the number of runs, which must all agree
  * @param recorded true to record the steps of the first run
+ * @param accepted the signatures of the failures and questions that a nearby execution may show
  */
-public record Replay(Schedule schedule, boolean lenient, int times, boolean recorded) {
+public record Replay(Schedule schedule, Mode mode, int times, boolean recorded, Set<String> accepted) {
+    /** The ways to go on if the schedule as it is written shows no violation. */
+    public enum Mode {
+        /** Does nothing more. */
+        EXACT,
+        /** Follows the schedule event for event through changes to the code. */
+        FOLLOWING,
+        /** Like {@link #FOLLOWING}, after a replay that skips the events that are not possible. */
+        LENIENT,
+        /** Also searches near the schedule for a violation. */
+        REPRODUCING,
+        /** Like {@link #REPRODUCING}, but passes if any of those executions has had all commands and faults. */
+        GUARDING,
+        /** Like {@link #GUARDING}, and also computes the schedule for today's code. */
+        REWRITING;
+
+        boolean guards() {
+            return this == GUARDING || this == REWRITING;
+        }
+    }
+
+    /**
+     * The part of a result that comes from a search near the schedule.
+     *
+     * @param isOtherExecution true if the rest of the result describes one of those executions
+     * @param rewritten the schedule for today's code, if that was asked for and differs
+     */
+    public record Nearby(int executions, boolean isOtherExecution, Optional<Variant> rewritten) {
+        public static final Nearby NONE = new Nearby(0, false, Optional.empty());
+    }
+
     /**
      * The result of a replay.
      *
@@ -56,14 +90,38 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
             @Nullable Schedule executed,
             int differing,
             Caveats caveats,
-            List<Finding> questions) {
+            List<Finding> questions,
+            Nearby nearby) {
         /** Returns the result for a target that showed uncontrolled behavior before anything was recorded. */
         public static Result rejected(Outcome.Unsupported outcome, long deliveries) {
-            return new Result(outcome, List.of(), deliveries, null, null, 0, new Caveats(Set.of()), List.of());
+            return unrecorded(outcome, deliveries);
         }
 
-        private Result differing(int run) {
-            return new Result(outcome, skippedEvents, deliveries, record, executed, run, caveats, questions);
+        static Result diverged(Divergence divergence) {
+            return unrecorded(new Outcome.Diverged(divergence), 0);
+        }
+
+        private static Result unrecorded(Outcome outcome, long deliveries) {
+            return new Result(
+                    outcome, List.of(), deliveries, null, null, 0, new Caveats(Set.of()), List.of(), Nearby.NONE);
+        }
+
+        Result differing(int run) {
+            return new Result(outcome, skippedEvents, deliveries, record, executed, run, caveats, questions, nearby);
+        }
+
+        Result skipping(List<Integer> events) {
+            return new Result(outcome, events, deliveries, record, executed, differing, caveats, questions, nearby);
+        }
+
+        Result divergedAt(Divergence divergence) {
+            return new Result(new Outcome.Diverged(divergence), skippedEvents, deliveries, record, executed, differing,
+                    caveats, questions, nearby);
+        }
+
+        Result near(Nearby search) {
+            return new Result(
+                    outcome, skippedEvents, deliveries, record, executed, differing, caveats, questions, search);
         }
 
         /** Returns a note if the schedule was recorded with different server versions, or an empty list otherwise. */
@@ -84,19 +142,14 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         }
     }
 
-    /** Returns a single replay that ends at the first event that is not possible. */
+    /** Returns a single replay that follows the schedule, and ends at the first event that is not possible. */
     public static Replay strict(Schedule schedule) {
-        return new Replay(schedule, false, 1, false);
-    }
-
-    /** Returns a single replay that skips the events that are not possible. */
-    public static Replay lenient(Schedule schedule) {
-        return new Replay(schedule, true, 1, false);
+        return new Replay(schedule, Mode.FOLLOWING, 1, false, Set.of());
     }
 
     /** Returns a strict replay that records its steps. */
     public static Replay recording(Schedule schedule) {
-        return new Replay(schedule, false, 1, true);
+        return new Replay(schedule, Mode.FOLLOWING, 1, true, Set.of());
     }
 
     /**
@@ -142,13 +195,18 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
     }
 
     private Result once(Replayer replayer, ExecutionRecorder recorder) {
-        StepListener listener = listener(recorder);
-        Replayer.Result byTime = lenient ? replayer.lenient(schedule, listener) : replayer.strict(schedule, listener);
-        if (!replayer.mayHaveMissedCalls(schedule, byTime.outcome())) {
-            return resultOf(replayer, byTime, recorder);
+        Result asWritten;
+        try {
+            asWritten = execute(replayer, schedule, mode == Mode.LENIENT, recorder);
+        } catch (UnknownCommandException unknown) {
+            if (mode == Mode.EXACT) {
+                throw unknown;
+            }
+            return new NearbyReplay(this, replayer).afterUnknownCommand(unknown);
         }
-        ExecutionRecorder second = new ExecutionRecorder();
-        return resultOf(replayer, replayer.followingCalls(schedule, lenient, listener(second)), second);
+        boolean isSilent =
+                asWritten.outcome() instanceof Outcome.Passed || asWritten.outcome() instanceof Outcome.Diverged;
+        return isSilent && mode != Mode.EXACT ? new NearbyReplay(this, replayer).afterSilentReplay(asWritten) : asWritten;
     }
 
     private static void remarkOnObsoleteCommand(Coordinator coordinator) {
@@ -156,11 +214,11 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
                 .ifPresent(kind -> coordinator.world().port().remark(new Remark(Remark.Topic.OBSOLETE_COMMAND, kind)));
     }
 
-    private StepListener listener(ExecutionRecorder recorder) {
-        return recorded ? recorder : StepListener.NONE;
-    }
-
-    private Result resultOf(Replayer replayer, Replayer.Result result, ExecutionRecorder recorder) {
+    /** Runs one execution: that of the schedule, or of a variant. */
+    Result execute(Replayer replayer, Schedule played, boolean lenient, ExecutionRecorder recorder) {
+        StepListener listener = recorded ? recorder : StepListener.NONE;
+        Replayer.Result result = UnknownCommandException
+                .alsoFromHooks(() -> lenient ? replayer.lenient(played, listener) : replayer.strict(played, listener));
         remarkOnObsoleteCommand(replayer.coordinator());
         World world = replayer.coordinator().world();
         List<Event> executed = replayer.coordinator().events();
@@ -169,8 +227,8 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
             executed = executed.stream().map(At::withoutCall).toList();
         }
         return new Result(result.outcome(), result.skippedEvents(), world.deliveries(),
-                recorded ? recorder.record() : null, new Schedule(schedule.header(), executed), 0,
-                new Caveats(world.port().takeRemarks()), replayer.checker().questions());
+                recorded ? recorder.record() : null, new Schedule(played.header(), executed), 0,
+                new Caveats(world.port().takeRemarks()), replayer.checker().questions(), Nearby.NONE);
     }
 
     private static boolean same(Result a, Result b) {

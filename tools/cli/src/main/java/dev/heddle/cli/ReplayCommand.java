@@ -46,6 +46,10 @@ final class ReplayCommand extends Subcommand {
     private boolean lenient;
 
     @ListedUnder(OptionGroup.RUN)
+    @Option(names = "--exact", description = "Run only what is written: do not follow changed code or search nearby.")
+    private boolean exact;
+
+    @ListedUnder(OptionGroup.RUN)
     @Option(
             names = "--times",
             paramLabel = "N",
@@ -66,7 +70,8 @@ final class ReplayCommand extends Subcommand {
     private boolean asTest;
 
     ReplayCommand() {
-        super(Settings.about(Setting.Topic.CHECKS), Settings.BUGS, Settings.WAIVE, Settings.ACCEPT);
+        super(Settings.about(Setting.Topic.CHECKS), Settings.BUGS, Settings.WAIVE, Settings.ACCEPT,
+                Settings.REWRITE);
     }
 
     @Override
@@ -78,14 +83,18 @@ final class ReplayCommand extends Subcommand {
                         "heddle replay minimized.schedule --as-test --classpath 'classes:lib/*'")
                 .common("--classpath", "Your classes and libraries, unless the target is bundled.")
                 .common("--as-test", "Pass if no property is violated, like a regression test.")
+                .common("--rewrite", "Like --as-test, and update the files for today's code.")
                 .common("--lenient", "Skip events that are no longer possible.")
                 .common("--trace", "Write the explanation and all steps to a file.");
     }
 
     @Override
     public Integer call() {
-        if (asTest) {
+        if (asTest || settings().get(Settings.REWRITE)) {
             return replayAsTests();
+        }
+        if (lenient && exact) {
+            throw new UsageException("--exact cannot be combined with --lenient; remove one");
         }
         if (times < 1) {
             throw new UsageException("--times must be at least 1, was " + times);
@@ -111,9 +120,10 @@ final class ReplayCommand extends Subcommand {
     }
 
     private int replayAsTests() {
-        if (lenient || times != 1 || trace != null || noExplanation || settings().has(Settings.BUGS)) {
-            throw new UsageException("--as-test cannot be combined with --lenient, --times, --trace, --no-explanation"
-                    + " or --bug; remove one");
+        if (lenient || exact || times != 1 || trace != null || noExplanation || settings().has(Settings.BUGS)) {
+            throw new UsageException((asTest ? "--as-test" : "--rewrite")
+                    + " cannot be combined with --lenient, --exact, --times, --trace, --no-explanation or --bug;"
+                    + " remove one");
         }
         RunRequest request = request(new RunTask.Schedules(files.stream().map(ScheduleFile::pathOf).toList()));
         RunResult result = run(request, new TerminalObserver(output(), request));
@@ -126,14 +136,21 @@ final class ReplayCommand extends Subcommand {
     /** Runs a request for one schedule, so that an error, such as running out of memory, does not stop the others. */
     private CaseResult reproduce(String file) {
         try {
-            RunTask task =
-                    new RunTask.Reproduction(ScheduleFile.pathOf(file), lenient, times, !noExplanation, trace != null);
+            RunTask task = new RunTask.Reproduction(
+                    ScheduleFile.pathOf(file), strictness(), times, !noExplanation, trace != null);
             return run(request(task), observerOf(file)).cases().get(0).result();
         } catch (UsageException e) {
             return CaseResult.invalid(Problem.Mistake.of(e));
         } catch (Throwable e) {
             return CaseResult.of(Status.INTERNAL_ERROR, new ErrorReporter(output()).internal(e), List.of());
         }
+    }
+
+    private RunTask.Strictness strictness() {
+        if (exact) {
+            return RunTask.Strictness.EXACT;
+        }
+        return lenient ? RunTask.Strictness.LENIENT : RunTask.Strictness.NEARBY;
     }
 
     private RunRequest request(RunTask task) {

@@ -29,7 +29,7 @@ final class ReplayMojo extends HeddleMojo {
 
     @Override
     List<Setting<?>> supportedSettings() {
-        return List.of(Settings.REGRESSIONS);
+        return List.of(Settings.REGRESSIONS, Settings.REWRITE);
     }
 
     @Override

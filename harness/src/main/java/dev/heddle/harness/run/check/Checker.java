@@ -24,6 +24,7 @@ public final class Checker {
     private final Coordinator coordinator;
     private final Health health;
     private List<Finding> questions = List.of();
+    private Optional<Finding> decisive = Optional.empty();
 
     public Checker(Coordinator coordinator) {
         this.coordinator = coordinator;
@@ -39,6 +40,11 @@ public final class Checker {
         return questions;
     }
 
+    /** Returns the finding that the last {@link #replay} has taken for its violation, if it has. */
+    public Optional<Finding> decisiveFinding() {
+        return decisive;
+    }
+
     /**
      * Replays a schedule. A finding is a violation if the schedule has recorded it, or if it is a failure.
      *
@@ -47,6 +53,7 @@ public final class Checker {
     public Outcome replay(Schedule schedule, Strategy strategy, StepListener listener) {
         long seed = schedule.header().seed();
         questions = List.of();
+        decisive = Optional.empty();
         coordinator.goPast(schedule.header().checks().goesPast());
         coordinator.endAt(schedule.header().violation());
         Outcome played = schedule.isScript() ? play(schedule, listener) : coordinator.run(seed, strategy, listener);
@@ -92,9 +99,9 @@ public final class Checker {
                 .or(() -> first(all, finding -> finding.violation().isRecordedAs(header.violation()))).orElse(outcome);
     }
 
-    private static Optional<Outcome> first(List<Finding> findings, Predicate<Finding> wanted) {
-        return findings.stream().filter(wanted).findFirst()
-                .map(finding -> Outcome.Violated.ofLiveness(finding.violation()));
+    private Optional<Outcome> first(List<Finding> findings, Predicate<Finding> wanted) {
+        decisive = findings.stream().filter(wanted).findFirst();
+        return decisive.map(finding -> Outcome.Violated.ofLiveness(finding.violation()));
     }
 
     /** Returns the findings of the last execution, which must have passed. This may run references. */

@@ -2,7 +2,6 @@ package dev.heddle.harness.run.replay;
 
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
-import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
@@ -12,11 +11,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Similarity;
-import dev.heddle.harness.world.call.CallLog;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** A runner that replays schedules of one target. */
 public final class Replayer implements AutoCloseable {
@@ -82,81 +77,6 @@ public final class Replayer implements AutoCloseable {
         return result.outcome instanceof Outcome.Diverged diverged
                 ? new Result(new Outcome.Passed(), List.of(diverged.divergence().event()))
                 : result;
-    }
-
-    /** Returns true if a replay's result may be due to changed timing, so that {@link #followingCalls} must decide. */
-    public boolean mayHaveMissedCalls(Schedule schedule, Outcome outcome) {
-        boolean silent = outcome instanceof Outcome.Passed || outcome instanceof Outcome.Diverged;
-        if (schedule.isScript()) {
-            return silent && !variantsOf(schedule).isEmpty();
-        }
-        return silent && !Retiming.namedFaults(schedule).isEmpty();
-    }
-
-    /**
-     * Repeats the last replay, with its faults {@linkplain Retiming moved} to the calls that they name. A fault whose
-     * call never comes counts as an event that is not possible.
-     */
-    public Result followingCalls(Schedule schedule, boolean lenient, StepListener listener) {
-        if (schedule.isScript()) {
-            Schedule moved = mostTellingVariant(schedule);
-            return lenient ? lenient(moved, listener) : strict(moved, listener);
-        }
-        CallLog calls = coordinator.world().port().calls();
-        calls.alwaysKeep(Retiming.namedFaults(schedule).stream()
-                .map(fault -> fault.point().orElseThrow().call().route()).toList());
-        try {
-            return retimed(schedule, lenient, listener);
-        } finally {
-            calls.alwaysKeep(List.of());
-        }
-    }
-
-    private List<Schedule> variantsOf(Schedule script) {
-        return coordinator.judges().stream().flatMap(judge -> judge.variants(script).stream()).toList();
-    }
-
-    /** Returns the first variant with a violation, or else one that passes, or else the script itself. */
-    private Schedule mostTellingVariant(Schedule script) {
-        Schedule chosen = script;
-        for (Schedule variant : variantsOf(script)) {
-            Outcome outcome = checker.replay(variant, world -> null, StepListener.NONE);
-            if (outcome instanceof Outcome.Violated) {
-                return variant;
-            }
-            if (outcome instanceof Outcome.Passed) {
-                chosen = variant;
-            }
-        }
-        return chosen;
-    }
-
-    private Result retimed(Schedule schedule, boolean lenient, StepListener listener) {
-        Retiming retiming = Retiming.afterReplay(coordinator, schedule);
-        // The remarks must describe the execution that is judged.
-        coordinator.world().port().takeRemarks();
-        Result result = lenient ? lenient(retiming.schedule(), listener) : strict(retiming.schedule(), listener);
-        SortedSet<Integer> missed = new TreeSet<>(retiming.missing());
-        if (result.outcome instanceof Outcome.Passed) {
-            missed.addAll(retiming.missedInLastExecution());
-        }
-        if (lenient) {
-            result.skippedEvents.forEach(number -> missed.add(retiming.originalNumber(number)));
-            return new Result(result.outcome, List.copyOf(missed));
-        }
-        if (!missed.isEmpty()) {
-            return diverged(schedule, missed.first(), "its call never comes");
-        }
-        if (result.outcome instanceof Outcome.Diverged diverged) {
-            Divergence divergence = diverged.divergence();
-            return diverged(schedule, retiming.originalNumber(divergence.event()), divergence.blockedReason());
-        }
-        return result;
-    }
-
-    private static Result diverged(Schedule schedule, int number, @Nullable String reason) {
-        Divergence divergence = new Divergence(number, schedule.events().get(number - 1).line(), reason, List.of());
-        return new Result(new Outcome.Diverged(divergence), List.of());
     }
 
     private Result run(Schedule schedule, ScheduleReplay replay, StepListener listener) {

@@ -6,6 +6,7 @@ import dev.heddle.harness.inject.fault.HitCalls;
 import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
@@ -33,12 +34,14 @@ import java.util.stream.Stream;
  */
 public final class Retiming {
     /** The time by which a call, or a violation, may come later than the end that the schedule has recorded. */
-    private static final long OVERTIME_NANOS = TimeUnit.SECONDS.toNanos(30);
+    static final long OVERTIME_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Coordinator coordinator;
     private final Header header;
     private final List<Line> lines = new ArrayList<>();
     private final List<Integer> missing = new ArrayList<>();
+    private int executions;
+    private List<NumberedEvent> failingProbe = List.of();
 
     /** An event, with its 1-based position in the original schedule. */
     private static final class Line {
@@ -154,7 +157,12 @@ public final class Retiming {
     private void run(List<Line> causes, long endNanos) {
         List<Event> events = new ArrayList<>(causes.stream().map(line -> line.event).toList());
         events.add(new At(endNanos, new End()));
-        coordinator.run(header.seed(), ScheduleReplay.lenient(events), StepListener.NONE);
+        executions++;
+        Outcome outcome = coordinator.run(header.seed(), ScheduleReplay.lenient(events), StepListener.NONE);
+        if (failingProbe.isEmpty() && !(outcome instanceof Outcome.Passed)) {
+            failingProbe = Stream.concat(causes.stream().map(line -> new NumberedEvent(line.number, line.event)),
+                    Stream.of(new NumberedEvent(NumberedEvent.ADDED, events.getLast()))).toList();
+        }
     }
 
     /** Returns the fault at its call in the last round of the last execution. */
@@ -170,9 +178,19 @@ public final class Retiming {
                 .<Event>map(event -> event.event() instanceof End ? event.delayed(OVERTIME_NANOS) : event).toList());
     }
 
-    /** Returns the original position of the event at a 1-based position in the {@link #schedule}. */
-    public int originalNumber(int number) {
-        return lines.get(number - 1).number;
+    /** Returns the events, without the faults whose calls never come. */
+    List<NumberedEvent> events() {
+        return lines.stream().map(line -> new NumberedEvent(line.number, line.event)).toList();
+    }
+
+    /** Returns the events of the first run without a fault that has not passed, or an empty list. */
+    List<NumberedEvent> failingProbe() {
+        return failingProbe;
+    }
+
+    /** Returns the number of executions that the moves have taken. */
+    int executions() {
+        return executions;
     }
 
     /** Returns the original positions of the faults whose calls never come. */
@@ -180,15 +198,14 @@ public final class Retiming {
         return List.copyOf(missing);
     }
 
-    /**
-     * Returns the original positions of the faults that missed their calls in the coordinator's last execution. Even a
-     * moved fault can miss, for example if a later one has been moved before it.
-     */
-    List<Integer> missedInLastExecution() {
+    /** Returns the faults that missed the calls that they name in the coordinator's last execution. */
+    public static List<At> missedCalls(Coordinator coordinator, List<At> faults) {
+        if (faults.isEmpty()) {
+            return List.of();
+        }
         List<Event> executed = coordinator.events();
         HitCalls hits = new HitCalls(coordinator.world());
-        return coordinator.observe(() -> named().stream()
-                .filter(line -> matchingCalls(line.event, executed).findAny().isEmpty())
-                .filter(line -> !hits.interruptedItsCall(line.event)).map(line -> line.number).toList());
+        return coordinator.observe(() -> faults.stream().filter(fault -> matchingCalls(fault, executed).findAny().isEmpty())
+                .filter(fault -> !hits.interruptedItsCall(fault)).toList());
     }
 }

@@ -17,7 +17,6 @@ import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.world.Effect;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
-import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +37,7 @@ public final class ScheduleReplay implements Strategy {
     private final List<Event> events;
     private final int strictCount;
     private final List<Integer> skipped = new ArrayList<>();
-    private int booted;
+    private final Boots boots = new Boots();
     private int next;
     /** The last action, if it is a fault within a delivery. Only the step itself shows whether that fault happens. */
     private @Nullable Action unconfirmed;
@@ -61,7 +60,7 @@ public final class ScheduleReplay implements Strategy {
     @Override
     public @Nullable Action choose(World world) {
         confirm();
-        Action action = world.simulated() ? boot(world) : null;
+        Action action = world.simulated() ? boots.next(world, upcoming()) : null;
         while (action == null && next < events.size() && divergence == null) {
             Event event = nextEvent(world);
             Action due = world.model().dueBefore(event);
@@ -97,20 +96,8 @@ public final class ScheduleReplay implements Strategy {
         return event;
     }
 
-    /** Returns the next boot, or null if there is none or a node has to be reserved first. */
-    private @Nullable Boot boot(World world) {
-        while (booted < world.size() && !reservesNext(world)) {
-            Node node = world.nodes().get(booted++);
-            if (node.incarnation() == 0 && !node.reserved()) {
-                return new Boot(node.name());
-            }
-        }
-        return null;
-    }
-
-    private boolean reservesNext(World world) {
-        return next < events.size() && events.get(next).atNanos() == 0
-                && At.plain(events.get(next)) instanceof ScaleOut.Reserve reserve && reserve.possible(world);
+    private @Nullable Event upcoming() {
+        return next < events.size() ? events.get(next) : null;
     }
 
     /** Returns the action for an event. If there is none, records the skip or the divergence and returns null. */
@@ -190,8 +177,8 @@ public final class ScheduleReplay implements Strategy {
         if (divergence == null && missed != null && execution instanceof Outcome.Passed) {
             int location = events.stream().map(At::plain).toList().indexOf(missed) + 1;
             if (location <= strictCount) {
-                divergence = new Divergence(location, events.get(location - 1).line(), missed.owner()
-                        + " did not reach that line; if the source has changed, correct the line number", List.of());
+                divergence = new Divergence(location, events.get(location - 1).line(),
+                        missed.owner() + " did not reach that line", List.of());
             }
         }
         return divergence == null ? execution : new Outcome.Diverged(divergence);
@@ -223,7 +210,7 @@ public final class ScheduleReplay implements Strategy {
     }
 
     /** Returns true for a server fault in a world in which server faults are disabled. */
-    private static boolean isForbidden(Action action, World world) {
+    static boolean isForbidden(Action action, World world) {
         Action plain = action instanceof Intervention timed ? timed.action() : action;
         return world.options().serverFaults().share() == 0 && plain instanceof Effect fault && fault.hitsServers(world);
     }

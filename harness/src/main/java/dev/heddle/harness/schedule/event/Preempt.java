@@ -5,6 +5,8 @@ import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -16,23 +18,34 @@ import java.util.stream.Stream;
  * @param occurrence 1 for the next operation on that line, 2 for the one after it, and so on
  * @param steps in simulated time, the number of steps on the same node after which the code resumes at the latest; 0
  *     to resume only after the usual time
+ * @param nanos in simulated time, the length of the preemption; 0 for the usual time, which depends on the location
+ * @param point the operation, by which a replay finds it after its line has moved
  */
-public record Preempt(String owner, String location, int occurrence, int steps) implements Event.External, Action {
+public record Preempt(String owner, String location, int occurrence, int steps, long nanos, CodePoint point)
+        implements Event.External, Action {
     public static final Verb VERB = new Verb("preempt n1/cache at Cache.java:41", Preempt::read);
+
+    private static final Pattern WORDS = Pattern.compile("(?<place>\\S+ at \\S+(?: #\\S*)?)"
+            + "(?: for (?<steps>\\S+) steps?)?(?: lasting (?<length>\\S+))?(?<point>.*)");
 
     public Preempt(String owner, String location, int occurrence) {
         this(owner, location, occurrence, 0);
     }
 
+    public Preempt(String owner, String location, int occurrence, int steps) {
+        this(owner, location, occurrence, steps, 0, CodePoint.UNKNOWN);
+    }
+
     private static Preempt read(Form form, String rest) {
-        List<String> words = List.of(rest.split(" "));
-        int limit = words.size() - 3;
-        boolean limited = limit > 0 && words.get(limit).equals("for")
-                && List.of("step", "steps").contains(words.get(limit + 2));
-        return limited
-                ? readPoint(form, String.join(" ", words.subList(0, limit)))
-                        .withSteps(form.number(words.get(limit + 1)))
-                : readPoint(form, rest);
+        Matcher words = WORDS.matcher(rest);
+        if (!words.matches()) {
+            throw form.mismatch();
+        }
+        Preempt place = readPoint(form, words.group("place"));
+        int steps = words.group("steps") == null ? 0 : form.number(words.group("steps"));
+        long nanos = words.group("length") == null ? 0 : form.nanos(words.group("length"));
+        return new Preempt(place.owner, place.location, place.occurrence, steps, nanos,
+                CodePoint.parse(form, words.group("point")));
     }
 
     static Preempt readPoint(Form form, String rest) {
@@ -46,16 +59,26 @@ public record Preempt(String owner, String location, int occurrence, int steps) 
     }
 
     public Preempt withSteps(int limit) {
-        return new Preempt(owner, location, occurrence, limit);
+        return new Preempt(owner, location, occurrence, limit, nanos, point);
+    }
+
+    public Preempt lasting(long lengthNanos) {
+        return new Preempt(owner, location, occurrence, steps, lengthNanos, point);
+    }
+
+    public Preempt at(CodePoint operation) {
+        return new Preempt(owner, location, occurrence, steps, nanos, operation);
     }
 
     @Override
     public String line() {
-        String point = "preempt " + owner + " at " + location + (occurrence == 1 ? "" : " #" + occurrence);
-        if (steps == 0) {
-            return point;
-        }
-        return point + " for " + steps + (steps == 1 ? " step" : " steps");
+        return "preempt " + owner + " at " + location + (occurrence == 1 ? "" : " #" + occurrence)
+                + (steps == 0 ? "" : " for " + steps + stepOrSteps())
+                + (nanos == 0 ? "" : " lasting " + Form.seconds(nanos)) + point.suffix();
+    }
+
+    private String stepOrSteps() {
+        return steps == 1 ? " step" : " steps";
     }
 
     @Override
@@ -75,13 +98,13 @@ public record Preempt(String owner, String location, int occurrence, int steps) 
 
     /**
      * Returns the preemption without its step limit, and at earlier occurrences. With the latter, a schedule needs
-     * fewer steps that merely pass through the location.
+     * fewer steps that merely pass through the location. An earlier operation may be another access.
      */
     @Override
     public List<Event> milderForms() {
         Stream<Event> sooner = IntStream.of(occurrence - 1, occurrence / 2, 1).distinct()
                 .filter(earlier -> earlier >= 1 && earlier < occurrence)
-                .mapToObj(earlier -> new Preempt(owner, location, earlier, steps));
+                .mapToObj(earlier -> new Preempt(owner, location, earlier, steps, nanos, point.withoutAccess()));
         return Stream.concat(Stream.ofNullable(steps == 0 ? null : withSteps(0)), sooner).toList();
     }
 

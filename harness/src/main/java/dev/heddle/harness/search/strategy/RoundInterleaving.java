@@ -107,7 +107,8 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
         if (chosen == own) {
             return false;
         }
-        Preempt event = new Preempt(operation.owner().name(), operation.site().location(), occurrence);
+        Preempt event = new Preempt(operation.owner().name(), operation.site().location(), occurrence)
+                .at(world.preemptions().pointOf(operation));
         boolean isRecorded = world.preemptions().insertBeforeStep(event, canStop);
         if (!isRecorded) {
             return false;

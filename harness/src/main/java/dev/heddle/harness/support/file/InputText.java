@@ -80,6 +80,14 @@ public final class InputText {
         }
     }
 
+    /** Returns the bytes of a text, with the encoding and the byte order mark of a file's former content. */
+    public static byte[] encodeLike(byte[] former, String text) {
+        if (startsWith(former, LITTLE_ENDIAN_MARK)) {
+            return ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE);
+        }
+        return (startsWith(former, UTF_8_MARK) ? "\uFEFF" + text : text).getBytes(charsetOf(former));
+    }
+
     static void requireSize(long bytes, String name, int maxMebibytes, long heapBytes) throws InputTextException {
         if (bytes > (long) maxMebibytes * MIB) {
             throw new InputTextException(

@@ -29,7 +29,8 @@ public record CallStack(List<String> methods, List<String> locations, String cal
                 callee, tool);
     }
 
-    private static String methodOf(StackTraceElement frame) {
+    /** Returns the name of a frame's method, such as {@code Bank.add}. */
+    public static String methodOf(StackTraceElement frame) {
         String type = frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1);
         return asWritten(type) + "." + asWritten(frame.getMethodName());
     }

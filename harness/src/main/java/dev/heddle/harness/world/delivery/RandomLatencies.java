@@ -134,9 +134,8 @@ final class RandomLatencies {
         link.delayNanos = 0;
         if (pending.isServiceExchange()) {
             nanos += latency(link, draw(link)) + beginCall(pending);
-        } else if (pending instanceof Resumption) {
-            // A preemption lasts 1, 1/4, 1/16 or 1/64 of the maximum stall time, depending on its source location.
-            nanos += SimulatedTime.STALL_NANOS >> ((Mix64.mix(seed, pending.text().hashCode()) >>> 62) * 2);
+        } else if (pending instanceof Resumption code) {
+            nanos += code.lengthNanos > 0 ? code.lengthNanos : SimulatedTime.preemptionNanos(seed, code.location);
         } else {
             nanos += queueForThread(pending, link);
         }

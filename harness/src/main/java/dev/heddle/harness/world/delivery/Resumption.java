@@ -9,8 +9,16 @@ import dev.heddle.harness.world.Port;
  * passed to {@link Port#ready}.
  */
 public final class Resumption extends NamedTask {
-    /** @param location the source location at which the code was preempted */
-    public Resumption(Endpoint owner, String location) {
+    final String location;
+    final long lengthNanos;
+
+    /**
+     * @param location the source location at which the code was preempted
+     * @param lengthNanos the length of the preemption, or 0 for the {@linkplain SimulatedTime#preemptionNanos usual one}
+     */
+    public Resumption(Endpoint owner, String location, long lengthNanos) {
         super(owner, TaskKind.RESUME_AT.label(location), false);
+        this.location = location;
+        this.lengthNanos = lengthNanos;
     }
 }

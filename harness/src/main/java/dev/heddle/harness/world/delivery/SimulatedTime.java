@@ -3,6 +3,8 @@ package dev.heddle.harness.world.delivery;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.Intervention;
+import dev.heddle.harness.schedule.event.TaskKind;
+import dev.heddle.harness.support.random.Mix64;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -103,6 +105,11 @@ public final class SimulatedTime extends TimeModel {
         return from < end
                 ? new Intervention(roundest(from - StepContext.EPOCH_NANOS, end - StepContext.EPOCH_NANOS), action)
                 : null;
+    }
+
+    /** Returns the usual length of a preemption: 1, 1/4, 1/16 or 1/64 of the longest stall, by its source location. */
+    public static long preemptionNanos(long seed, String location) {
+        return STALL_NANOS >> ((Mix64.mix(seed, TaskKind.RESUME_AT.label(location).hashCode()) >>> 62) * 2);
     }
 
     /** Returns the time with the most trailing zeros in {@code [from, end)}, or {@code from} if the range is empty. */

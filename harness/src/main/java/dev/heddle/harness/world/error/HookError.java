@@ -16,6 +16,7 @@ public final class HookError extends VirtualMachineError {
     private static final long serialVersionUID = 1L;
 
     private boolean fatal;
+    private @Nullable String command;
 
     private HookError(String message, @Nullable Throwable cause) {
         super(Secrets.mask(message));
@@ -54,6 +55,18 @@ public final class HookError extends VirtualMachineError {
     public HookError fatal() {
         fatal = true;
         return this;
+    }
+
+    /** Marks this error as thrown by the hook that reads the given command. Returns this error. */
+    public HookError reading(String text) {
+        command = Secrets.mask(text);
+        return this;
+    }
+
+    /** Returns the command whose text was being read, or null. */
+    @Nullable
+    String command() {
+        return command;
     }
 
     public boolean isFatal() {

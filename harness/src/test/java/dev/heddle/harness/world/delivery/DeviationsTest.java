@@ -80,8 +80,8 @@ class DeviationsTest {
         Bench bench = new Bench(1, NetworkKind.FIFO, Timing.SIMULATED);
         bench.world.deviations().enable();
         bench.boot();
-        Resumption second = new Resumption(bench.at("n1"), "B.java:2");
-        bench.world.deviations().turnNanos(new Resumption(bench.at("n1"), "A.java:1"), 0);
+        Resumption second = new Resumption(bench.at("n1"), "B.java:2", 0);
+        bench.world.deviations().turnNanos(new Resumption(bench.at("n1"), "A.java:1", 0), 0);
         bench.world.deviations().turnNanos(second, 0);
         assertEquals("postpone n1 resume at B.java:2 #1 by 5us", new Postpone(second.id(), 5).line());
     }

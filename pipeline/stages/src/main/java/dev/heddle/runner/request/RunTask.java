@@ -29,12 +29,22 @@ public sealed interface RunTask {
     /**
      * A saved schedule that is expected to show its recorded violation.
      *
-     * @param lenient true to skip events that are not possible
      * @param times the number of runs, which must all agree
      * @param explained true to explain a violation, which takes extra replays
      * @param traced true to pass all steps to the observer, as text
      */
-    record Reproduction(Path file, boolean lenient, int times, boolean explained, boolean traced) implements RunTask {}
+    record Reproduction(Path file, Strictness strictness, int times, boolean explained, boolean traced)
+            implements RunTask {}
+
+    /** The extent to which a {@link Reproduction} may depart from its schedule. */
+    enum Strictness {
+        /** It runs only what is written. */
+        EXACT,
+        /** It follows the schedule through changes to the code, and searches near it. */
+        NEARBY,
+        /** It skips the events that are not possible. */
+        LENIENT
+    }
 
     /**
      * Existing tests, in a JVM of Heddle's own.

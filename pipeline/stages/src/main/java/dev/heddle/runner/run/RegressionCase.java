@@ -7,12 +7,14 @@ import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.schedule.ScriptLine;
 import dev.heddle.harness.search.watchdog.HangGuard;
+import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.harness.support.text.Escapes;
 import dev.heddle.harness.support.text.Excerpt;
-import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Recordings;
 import dev.heddle.runner.Replay;
@@ -26,7 +28,11 @@ import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.result.CaseResult;
 import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.schedule.ScheduleRewrite;
 import dev.heddle.runner.verdict.Status;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,54 +49,53 @@ record RegressionCase(ReplayJudge judge, ResolvedTarget target, RunContext conte
     private static final int MAX_PENDING = 5;
 
     /**
-     * Replays the schedule strictly, and then leniently if it has diverged and the judge allows that.
+     * Replays the schedule, and searches near it if that shows no violation.
      *
+     * @param rewrites true to update the file for today's code
      * @throws UsageException if the scenario or the schedule is invalid
      */
-    CaseResult run(RunObserver observer) {
-        Replay.Result strict = replay(Replay.strict(schedule()));
-        if (!(strict.outcome() instanceof Outcome.Diverged diverged)) {
-            return described(judge.asRegression(strict), strict, "", observer);
-        }
-        Divergence divergence = diverged.divergence();
-        String where = "it diverges at event " + divergence.event();
-        if (!judge.allowsLenientReplay(divergence)) {
-            return CaseResult.failed(judge.asRegression(strict).status(), List.of("no longer replays: " + where),
-                    List.of("  expected: " + divergence.expected(), pending(divergence)),
+    CaseResult run(boolean rewrites, RunObserver observer) {
+        Replay.Mode mode = rewrites ? Replay.Mode.REWRITING : Replay.Mode.GUARDING;
+        Replay.Result replay = judge.saved().followed(() -> new Replay(schedule(), mode, 1, false, judge.accepted())
+                .run(target.target(), target.invariants()));
+        CaseResult judged = judge.asRegression(replay);
+        if (judged.status() == Status.DIVERGED && replay.outcome() instanceof Outcome.Diverged(Divergence at)) {
+            return CaseResult.failed(judged.status(), List.of("no longer replays: it diverges at event " + at.event()),
+                    List.of("  expected: " + at.expected(), pending(at)),
                     List.of("if the new behavior is intended, record the schedule again or remove it: " + file()));
         }
-        Replay.Result lenient = replay(Replay.lenient(schedule()));
-        String how = " (" + where + "; " + Quantity.of(lenient.skipped(), "event was", "events were") + " skipped)";
-        return described(judge.asRegression(divergence, lenient), lenient, how, observer);
+        CaseResult result = described(judged, replay, observer);
+        // A stale or inconclusive schedule keeps the lines that its remedy names.
+        boolean isDecided = result.status() == Status.PASSED || result.status() == Status.FAILED;
+        replay.nearby().rewritten().filter(_ -> isDecided)
+                .ifPresent(rewritten -> context.listener().note(new ScheduleRewrite(judge.saved(), rewritten).apply()));
+        return result;
     }
 
-    private Replay.Result replay(Replay replay) {
-        return judge.saved().followed(() -> replay.run(target.target(), target.invariants()));
-    }
-
-    /** @param how the words that say how the schedule was replayed, if not strictly */
-    private CaseResult described(CaseResult ofReplay, Replay.Result replay, String how, RunObserver observer) {
+    private CaseResult described(CaseResult ofReplay, Replay.Result replay, RunObserver observer) {
         Optional<String> doubt =
-                ofReplay.status().failsBuild() ? Optional.empty() : lostProbe().or(this::foreignCommand);
+                ofReplay.status().failsBuild() ? Optional.empty() : lostProbe(replay).or(this::foreignCommand);
         CaseResult judged = doubt.map(judge::stale).orElse(ofReplay);
-        String origin = "  when " + file() + " is replayed" + how;
+        String origin = "  when " + file() + " is replayed"
+                + (replay.nearby().isOtherExecution() ? ", in an execution near it" : "");
         CaseResult result = switch (judged.status()) {
             case FAILED -> {
                 observer.regressionFailed(judged.message());
                 yield explained(replay, origin);
             }
             case UNSUPPORTED -> CaseResult.unsupported(
-                    judged.unsupportedAction().orElseThrow(), judge.saved().name(), command());
-            case INCONCLUSIVE -> inconclusive(judged, origin);
+                    judged.unsupportedAction().orElseThrow(), judge.saved().name(), command(replay));
+            case INCONCLUSIVE -> inconclusive(judged, origin, replay);
             default -> judged;
         };
         return result.with(replay.otherServers());
     }
 
     /** Describes a script's probe that the list lacks. A replay leaves it out, although its reply may show the bug. */
-    private Optional<String> lostProbe() {
+    private Optional<String> lostProbe(Replay.Result replay) {
         RequestList list = target.target().workload().requestList();
-        return schedule().events().stream().filter(ScriptLine.class::isInstance).map(ScriptLine.class::cast)
+        Schedule played = replay.nearby().isOtherExecution() ? Objects.requireNonNull(replay.executed()) : schedule();
+        return played.events().stream().filter(ScriptLine.class::isInstance).map(ScriptLine.class::cast)
                 .filter(line -> line.word() == ScriptLine.Keyword.PROBE)
                 .filter(line -> list.find(Escapes.unescape(line.part("command"))).isEmpty()).findFirst()
                 .map(line -> "'" + line.line() + "' can no longer happen");
@@ -113,16 +118,15 @@ record RegressionCase(ReplayJudge judge, ResolvedTarget target, RunContext conte
                         + " command, and give a comment a line of its own");
     }
 
-    private CaseResult inconclusive(CaseResult judged, String origin) {
+    private CaseResult inconclusive(CaseResult judged, String origin, Replay.Result replay) {
         if (judged.problem().filter(Problem.Stale.class::isInstance).isEmpty()) {
             return CaseResult.inconclusive(List.of(judged.message(), origin)).with(judged.lines())
-                    .with(CaseResult.replaying(command()));
+                    .with(CaseResult.replaying(command(replay)));
         }
-        String remove = "rm " + Launch.quoted(file().toString());
         return CaseResult.inconclusive(List.of(judged.message(),
-                "if its bug is fixed, retire it:", "  " + remove,
-                "otherwise renew it, with your usual options (in a build, search with -Dheddle.keep=true):",
-                "  " + remove + " && heddle fuzz " + Launch.quoted(schedule().header().target()) + " --keep",
+                "correct that line for today's code, or remove it if the bug does not need it",
+                "or renew the schedule on code that has the bug (in a build, search with -Dheddle.keep=true):",
+                "  heddle fuzz " + Launch.quoted(schedule().header().target()) + " --keep",
                 Waivers.advice(List.of(ObligationType.REPLAYED.nameFor(file().getFileName().toString())))));
     }
 
@@ -139,10 +143,10 @@ record RegressionCase(ReplayJudge judge, ResolvedTarget target, RunContext conte
         Explanation explanation =
                 recordings.explain(executed, violation, Map.of(), context.control(), () -> {});
         RunFiles files = RunFiles.in(Objects.requireNonNull(page.getParent()), header, context.listener()::note);
-        String tab = file().getFileName().toString().replaceFirst("\\.schedule$", "");
+        String tab = ScheduleFile.stem(file().getFileName().toString());
         Path report = new Explainer(context, recordings, files).savePage(page.getFileName().toString(),
                 List.of(new Explainer.Shown(tab, executed, file())), explanation, null);
-        return CaseResult.failed(Status.FAILED, what, explanation.body(), CaseResult.replaying(command()))
+        return CaseResult.failed(Status.FAILED, what, explanation.body(), CaseResult.replaying(command(replay)))
                 .causedBy(Problem.Violated.of(violation)).noting(replay.caveats().ofFailure())
                 .shownIn(Optional.ofNullable(report));
     }
@@ -155,8 +159,30 @@ record RegressionCase(ReplayJudge judge, ResolvedTarget target, RunContext conte
         return judge.saved().path();
     }
 
-    private String command() {
-        return context.verifier().command(file());
+    /** Returns the command that repeats a replay. An execution near the schedule gets its own file for that. */
+    private String command(Replay.Result replay) {
+        if (!replay.nearby().isOtherExecution()) {
+            return context.verifier().command(file());
+        }
+        Schedule executed = Objects.requireNonNull(replay.executed());
+        String violation =
+                replay.outcome() instanceof Outcome.Violated violated ? violated.violation().signature() : "";
+        Schedule nearby = new Schedule(executed.header().withViolation(violation), executed.events());
+        Path copy = page.resolveSibling(nearbyName(file()));
+        try {
+            Files.createDirectories(Objects.requireNonNull(copy.toAbsolutePath().getParent()));
+            WholeFile.write(copy,
+                    ScheduleFormat.write(nearby, judge.saved().origin(), List.of("near " + file().getFileName())));
+        } catch (IOException e) {
+            context.listener().note("cannot write " + copy + ": " + FileErrors.words(e));
+            return context.verifier().command(file());
+        }
+        return context.verifier().command(copy);
+    }
+
+    /** Returns the name of the file for an execution near a schedule. */
+    static String nearbyName(Path schedule) {
+        return ScheduleFile.stem(schedule.getFileName().toString()) + "-nearby.schedule";
     }
 
     private static String pending(Divergence divergence) {

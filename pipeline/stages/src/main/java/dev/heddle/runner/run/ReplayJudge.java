@@ -8,9 +8,10 @@ import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.At;
-import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
@@ -34,7 +35,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The rules that give the replay of a scenario's schedule its status.
@@ -66,6 +66,10 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, Set<String> accep
         } else if (result.status() != Status.UNSUPPORTED && result.status() != Status.DIVERGED) {
             result = withoutViolation(result);
         }
+        if (replay.nearby().isOtherExecution() && result.status() == Status.FAILED) {
+            result = result.with(List.of("  the schedule as written no longer shows this; an execution near it does",
+                    "  'replay --rewrite' updates the file, and 'replay --exact' runs only what is written"));
+        }
         return result.summarizedBy(ReplaySummary.of(saved, replay));
     }
 
@@ -96,40 +100,35 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, Set<String> accep
         return isStale ? "; correct the request in the schedule or, " + Waivers.advice(List.of(name)) : "";
     }
 
-    /** Judges whether the strict replay of a regression schedule violates nothing. */
-    CaseResult asRegression(Replay.Result strict) {
-        CaseResult result = judgeUnlessAtDefect(strict);
-        if (result.status() == Status.PASSED && !strict.otherServers().isEmpty()) {
-            return CaseResult.skipped("shows no violation, but may not have replayed exactly", List.of());
+    /** Judges whether a regression schedule violates nothing, neither as it is written nor nearby. */
+    CaseResult asRegression(Replay.Result replay) {
+        if (replay.outcome() instanceof Outcome.Diverged(Divergence lost) && makesStale(lost)) {
+            return stale(whyLost(lost));
         }
-        return result;
-    }
-
-    /**
-     * Returns true if a regression schedule that diverges gets a lenient replay. A schedule that records a violation
-     * was kept because of a bug, and once that is fixed, the code often behaves differently.
-     */
-    boolean allowsLenientReplay(Divergence divergence) {
-        boolean missesCall = At.pointOf(event(divergence.event())).isPresent();
-        return !recorded().isEmpty() || missesCall;
-    }
-
-    /**
-     * Judges the lenient replay that follows a divergence. If it violates nothing, but has to leave out an event, the
-     * schedule is stale.
-     */
-    CaseResult asRegression(Divergence divergence, Replay.Result lenient) {
-        CaseResult result = judgeUnlessAtDefect(lenient);
+        CaseResult result = judgeUnlessAtDefect(replay);
         if (result.status() != Status.PASSED) {
             return result;
         }
-        Optional<Event> lost = lostEvent(divergence, lenient);
-        if (lost.isPresent()) {
-            return stale(whyLost(lost.get()));
+        if (!replay.otherServers().isEmpty()) {
+            return CaseResult.skipped("shows no violation, but may not have replayed exactly", List.of());
         }
-        return CaseResult.skipped(
-                "shows no violation, but no longer replays exactly: it diverges at event " + divergence.event(),
-                List.of("  expected: " + divergence.expected()));
+        int executions = replay.nearby().executions();
+        return executions == 0 || recorded().isEmpty()
+                ? result
+                : result.with(List.of("no violation in " + Quantity.of(executions, "execution") + " near it"));
+    }
+
+    /** A schedule that records no violation describes a behavior, so it must replay, unless only a call is gone. */
+    private boolean makesStale(Divergence lost) {
+        return !recorded().isEmpty() || At.pointOf(event(lost.event())).isPresent();
+    }
+
+    private String whyLost(Divergence lost) {
+        Event event = event(lost.event());
+        String reason = lost.blockedReason() == null ? "" : ": " + lost.blockedReason();
+        return At.pointOf(event).map(point -> "the call '" + point.call().words() + "' never comes")
+                .orElse("'" + Excerpt.ofValue(At.plain(event).line()) + "' can no longer happen" + reason)
+                + " (" + saved.location(lost.event()) + ")";
     }
 
     /** An accepted defect fails only the schedule that has recorded it, and leaves the rest of any other unchecked. */
@@ -144,20 +143,6 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, Set<String> accep
             }
         }
         return judge(replay);
-    }
-
-    /** Returns the first event that did not happen, even in the lenient replay. A repair may simply not be needed. */
-    private Optional<Event> lostEvent(Divergence divergence, Replay.Result lenient) {
-        // A preemption is never skipped, but waits in vain for its line.
-        Stream<Event> unreached =
-                Stream.of(event(divergence.event())).filter(event -> At.plain(event) instanceof Preempt);
-        return Stream.concat(lenient.skippedEvents().stream().map(this::event), unreached)
-                .filter(event -> !At.plain(event).isRepair()).findFirst();
-    }
-
-    private static String whyLost(Event lost) {
-        return At.pointOf(lost).map(point -> "the call '" + point.call().words() + "' never comes")
-                .orElse("'" + At.plain(lost).line() + "' can no longer happen");
     }
 
     /** Judges an execution, whichever violation its schedule has recorded. */

@@ -1,6 +1,7 @@
 package dev.heddle.runner.run;
 
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import dev.heddle.report.explanation.Explanation;
@@ -18,7 +19,8 @@ record ReproductionCase(RunTask.Reproduction task, ReplayJudge judge, ResolvedTa
     /** @throws UsageException if the scenario or the schedule is invalid */
     CaseResult run(RunObserver observer) {
         Schedule schedule = judge.saved().schedule();
-        Replay replay = new Replay(schedule, task.lenient(), task.times(), task.traced() || judge.comparesHashes());
+        Replay replay =
+                new Replay(schedule, mode(), task.times(), task.traced() || judge.comparesHashes(), judge.accepted());
         Consumer<String> traces = task.traced() ? observer::traced : trace -> {};
         Replay.Result result = judge.saved().followed(() -> replay.run(target.target(), target.invariants(), traces));
         CaseResult judged = judge.asReproduction(result);
@@ -33,6 +35,17 @@ record ReproductionCase(RunTask.Reproduction task, ReplayJudge judge, ResolvedTa
             return judged;
         }
         return judged.summarizedBy(judged.replay().orElseThrow().explainedBy(explanation.lines()));
+    }
+
+    private Replay.Mode mode() {
+        // Hashes are there to show any difference. A search would undo a change to a list of steps.
+        boolean listsOwnSteps =
+                !judge.saved().schedule().header().timing().simulated() && judge.saved().origin() != ScheduleOrigin.FOUND;
+        return switch (task.strictness()) {
+            case EXACT -> Replay.Mode.EXACT;
+            case NEARBY -> listsOwnSteps || judge.comparesHashes() ? Replay.Mode.FOLLOWING : Replay.Mode.REPRODUCING;
+            case LENIENT -> Replay.Mode.LENIENT;
+        };
     }
 
     private Explanation explain(Replay.Result result) {

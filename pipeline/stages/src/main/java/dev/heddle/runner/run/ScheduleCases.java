@@ -52,7 +52,7 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
         return testCase(task.file().toString(), task.file(), () -> {
             ScheduleFile saved = withGivenBugs(readWithChecks(task.file()));
             // A replay that skips events or has other bugs is expected to differ from the recorded hashes.
-            boolean mayDiffer = task.lenient() || request.settings().has(Settings.BUGS);
+            boolean mayDiffer = task.strictness() == RunTask.Strictness.LENIENT || request.settings().has(Settings.BUGS);
             return withTarget(saved, saved.schedule().header().target(), target -> {
                 RunListener listener = host.context().listener();
                 listener.begins("replaying " + task.file().getFileName());
@@ -145,11 +145,12 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
         Path page = request.out().resolve(name + ".html");
         String pageName = page.getFileName().toString();
         RunFiles.deleteEarlier(Objects.requireNonNull(page.getParent()),
-                List.of(pageName, ReportPage.logNameFor(pageName))::contains);
+                List.of(pageName, ReportPage.logNameFor(pageName), RegressionCase.nearbyName(saved.path()))::contains);
         return withTarget(saved, target, opened -> {
             host.context().listener().begins("replaying " + name);
             ReplayJudge judge = ReplayJudge.of(saved, opened, request.settings());
-            return new RegressionCase(judge, opened, host.context(), page).run(observer);
+            return new RegressionCase(judge, opened, host.context(), page)
+                    .run(request.settings().get(Settings.REWRITE), observer);
         });
     }
 

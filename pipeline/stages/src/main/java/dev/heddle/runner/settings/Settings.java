@@ -226,6 +226,11 @@ public final class Settings {
             FLAG,
             "Copy a failure into the regression directory.");
 
+    public static final Setting<Boolean> REWRITE = add("rewrite",
+            new Role(SCENARIOS, PROCESS, FAILURES),
+            FLAG,
+            "Update the regression schedules for today's code. A schedule that fails will still fail.");
+
     public static final Setting<Path> SCHEDULE = add("schedule",
             new Role(BOTH, PROCESS, FAILURES),
             FILE,
@@ -314,6 +319,6 @@ public final class Settings {
 
     /** Returns the settings for a build's task that replays saved schedules. */
     public static List<Setting<?>> ofSchedules() {
-        return List.of(REGRESSIONS, PROPERTIES, SKIP_PROPERTIES, WAIVE);
+        return List.of(REGRESSIONS, PROPERTIES, SKIP_PROPERTIES, WAIVE, REWRITE);
     }
 }

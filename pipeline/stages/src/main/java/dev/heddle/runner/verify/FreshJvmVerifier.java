@@ -39,7 +39,7 @@ public record FreshJvmVerifier(FreshJvm jvm, Function<Path, List<String>> argume
         FreshJvm.Result result;
         try {
             List<String> command = new ArrayList<>(arguments.apply(file));
-            command.addAll(List.of("--no-explanation", "--json"));
+            command.addAll(List.of("--exact", "--no-explanation", "--json"));
             result = jvm.run(JvmFlags.SHORT_RUN.compiler(), command);
         } catch (IOException e) {
             return unknown(String.valueOf(e.getMessage()));

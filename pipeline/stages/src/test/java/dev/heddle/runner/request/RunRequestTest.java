@@ -14,7 +14,7 @@ class RunRequestTest {
         RunTask.Selection listed = new RunTask.ByBuild(List.of("A#b"), RunTask.Unrunnable.withoutClass(List.of("c")));
         return List.of(new RunTask.Fuzz("Shop#sale", RunTask.Regressions.REPLAY),
                 new RunTask.Schedules(List.of(Path.of("a b.schedule"))),
-                new RunTask.Reproduction(Path.of("a b.schedule"), true, 2, false, true),
+                new RunTask.Reproduction(Path.of("a b.schedule"), RunTask.Strictness.LENIENT, 2, false, true),
                 new RunTask.Tests(listed, TestFilter.NONE, Path.of("reports")));
     }
 

@@ -1,7 +1,6 @@
 package dev.heddle.runner.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.fault.Crash;
@@ -68,13 +67,9 @@ class ReplayJudgeTest {
     }
 
     private static Replay.Result replay(Outcome outcome, Remark... remarks) {
-        return replay(outcome, List.of(), remarks);
-    }
-
-    private static Replay.Result replay(Outcome outcome, List<Integer> skipped, Remark... remarks) {
         ExecutionRecord steps = new ExecutionRecord(List.of("n1"), List.of(), List.of());
-        return new Replay.Result(outcome, skipped, 0, steps, schedule(NOTHING), 0, new Caveats(Set.of(remarks)),
-                List.of());
+        return new Replay.Result(outcome, List.of(), 0, steps, schedule(NOTHING), 0, new Caveats(Set.of(remarks)),
+                List.of(), Replay.Nearby.NONE);
     }
 
     static Stream<Arguments> replaysWithTheirStatus() {
@@ -120,7 +115,8 @@ class ReplayJudgeTest {
         Finding question = new Finding(new Violation("atomicity", List.of(), "PUT", "it is half done"),
                 Finding.Weight.QUESTION, "trail has the extra row", "PUT is half done");
         Replay.Result asks = new Replay.Result(
-                PASSED, List.of(), 0, null, schedule(NOTHING), 0, new Caveats(Set.of()), List.of(question));
+                PASSED, List.of(), 0, null, schedule(NOTHING), 0, new Caveats(Set.of()), List.of(question),
+                Replay.Nearby.NONE);
         accepted.add("atomicity PUT: another difference");
         CaseResult open = judge("one-leader").asRegression(asks);
         assertEquals(Status.INCONCLUSIVE, open.status());
@@ -161,19 +157,13 @@ class ReplayJudgeTest {
     }
 
     @Test
-    void onlyTheScheduleOfABugGetsALenientReplay() {
-        assertTrue(judge("one-leader").allowsLenientReplay(AT_CRASH));
-        assertFalse(judge(NOTHING).allowsLenientReplay(AT_CRASH));
-    }
-
-    @Test
-    void aLenientReplayThatLosesAFaultIsStale() {
+    void onlyTheScheduleOfABugIsStaleIfItLosesAFault() {
+        Replay.Result lost = replay(new Outcome.Diverged(AT_CRASH));
         ReplayJudge judge = judge("one-leader");
 
-        assertEquals(Optional.of(new Problem.Stale("the schedule is stale, because 'crash n1' can no longer happen")),
-                judge.asRegression(AT_CRASH, replay(PASSED, List.of(1))).problem());
-        assertEquals(Status.SKIPPED, judge.asRegression(AT_CRASH, replay(PASSED)).status());
-        assertEquals(Status.FAILED, judge.asRegression(AT_CRASH, replay(VIOLATED, List.of(1))).status());
+        assertEquals(Optional.of(new Problem.Stale("the schedule is stale, because 'crash n1' can no longer happen:"
+                + " n1 is down (" + judge.saved().location(1) + ")")), judge.asRegression(lost).problem());
+        assertEquals(Status.DIVERGED, judge(NOTHING).asRegression(lost).status());
     }
 
     @Test

@@ -59,6 +59,7 @@ public final class SharedAccesses implements ThreadRuntime.Listener {
         world = runtime.world();
         port = world.port();
         preemptions = world.preemptions();
+        preemptions.findMethodsBy(location -> Unsimulated.call(() -> Frames.methodAt(Depth.source(location))));
         nearMisses = new NearMisses(preemptions.sharedVariables());
         notes = new AccessNotes(port.log().notes(), world.history()::steps,
                 value -> Carrier.withoutEffect(() -> ObjectText.of(value)),

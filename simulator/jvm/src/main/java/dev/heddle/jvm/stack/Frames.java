@@ -3,6 +3,7 @@ package dev.heddle.jvm.stack;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.harness.support.text.SourceLocation;
+import dev.heddle.harness.world.call.CallStack;
 import dev.heddle.harness.world.log.LogLine;
 import dev.heddle.jvm.rewriting.StaticFields;
 import java.util.List;
@@ -172,6 +173,12 @@ public final class Frames {
         boolean isObject = frame.getClassName().endsWith("$");
         return isObject && frame.getMethodName().contains("$lzyINIT")
                 && SpecialCase.ACTOR_RUNTIME.appliesTo(frame.getClassName());
+    }
+
+    /** Returns the innermost running method with a source location, or an empty string. */
+    public static String methodAt(String location) {
+        return WALKER.walk(frames -> frames.filter(frame -> location(frame).equals(location)).findFirst())
+                .map(frame -> CallStack.methodOf(frame.toStackTraceElement())).orElse("");
     }
 
     static String location(StackWalker.StackFrame frame) {

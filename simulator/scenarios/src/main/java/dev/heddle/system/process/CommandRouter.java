@@ -69,7 +69,7 @@ final class CommandRouter {
         if (open) {
             process.run(command.arrived().to(), () -> send(command, DeliveryTime.ON_ARRIVAL));
         } else {
-            host.health.turnedAwayCommand();
+            turnAway(command);
             waiting.add(command);
         }
     }
@@ -172,9 +172,14 @@ final class CommandRouter {
         if (port.nowNanos() - command.sinceNanos() > PATIENCE_NANOS && !host.isAffected()) {
             throw noReceiver(command, receiver);
         }
-        host.health.turnedAwayCommand();
+        turnAway(command);
         host.later("connection", RETRY_NANOS,
                 () -> process.run(command.arrived().to(), () -> send(command, DeliveryTime.AFTER_WAITING)));
+    }
+
+    private void turnAway(ArrivedCommand command) {
+        host.health.turnedAwayCommand();
+        port.commandWaits(command.arrived().operation());
     }
 
     private HookError noReceiver(ArrivedCommand command, String receiver) {

@@ -8,6 +8,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.jvm.process.SimulatedJvm;
 import dev.heddle.jvm.statics.StaticState;
@@ -182,7 +183,11 @@ public abstract class ScenarioSystem implements TargetSystem {
 
     /** Returns the contents of the message for a command's text. */
     protected final Object contents(String text, Client client) {
-        return Hooks.required("Commands.message(\"" + text + "\")", () -> commands.message(text, client));
+        try {
+            return Hooks.required("Commands.message(\"" + text + "\")", () -> commands.message(text, client));
+        } catch (HookError error) {
+            throw error.reading(text);
+        }
     }
 
     /** Returns the path of the actor that receives a command; see {@link Commands#receiver}. */

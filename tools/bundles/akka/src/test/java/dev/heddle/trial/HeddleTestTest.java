@@ -357,9 +357,9 @@ class HeddleTestTest {
         assertHas(all.get(0), TestExecutionResult.Status.FAILED, "no longer replays: it diverges at event 3",
                 "expected: deliver c1 -> glass fill #1", "pending: ", "record the schedule again or remove it");
         assertHas(all.get(1), TestExecutionResult.Status.FAILED, "never-spills violated by glass",
-                "(it diverges at event 3; 1 event was skipped)");
-        assertHas(all.get(2), TestExecutionResult.Status.FAILED, "inconclusive: the schedule is stale", "retire it",
-                "renew it");
+                "in an execution near it");
+        // All of its commands still happen.
+        assertHas(all.get(2), TestExecutionResult.Status.SUCCESSFUL);
     }
 
     @Test

@@ -133,7 +133,7 @@ class ClusterTargetTest {
         String twoCrashes = Files.readString(SCHEDULES.resolve("two-crashes.schedule"));
         Path slow = Files.writeString(directory.resolve("slow.schedule"),
                 twoCrashes.substring(0, twoCrashes.indexOf("\nat ")) + "\nat 20s " + fault + "\nat 58s end\n");
-        CliRun run = distribution("replay", slow.toString());
+        CliRun run = distribution("replay", "--exact", slow.toString());
         assertEquals(ExitCode.NOT_REPRODUCED, run.exit(), run.toString());
     }
 

@@ -38,7 +38,7 @@ final class FreshLoaderVerifier implements Verifier {
             ResolvedTarget target = EmbeddedHost.open(source, schedule.header());
             ReplayJudge judge =
                     new ReplayJudge(ScheduleFile.of(file, schedule), Waivers.NONE, Set.of(), false).comparingHashes();
-            Replay replay = judge.comparesHashes() ? Replay.recording(schedule) : Replay.strict(schedule);
+            Replay replay = new Replay(schedule, Replay.Mode.EXACT, 1, judge.comparesHashes(), Set.of());
             return verification(judge, replay.run(target.target(), target.invariants()));
         } catch (Exception | HookError e) {
             return new Verification(Status.DIVERGED, e.toString());

@@ -119,8 +119,14 @@ public final class ScriptJudge implements Judge {
 
     @Override
     public List<Schedule> variants(Schedule schedule) {
+        Script script = scriptOf(schedule);
+        if (scripts.transcript().filter(Transcript::isComplete).isPresent()) {
+            // A line that has moved may have left its number to another. Only a run without the hold has all points.
+            ScriptVariants.withoutHeldLine(script)
+                    .ifPresent(probe -> scripts.play(schedule.header().seed(), probe, StepListener.NONE));
+        }
         return scripts.transcript().filter(run -> run.progress() == Transcript.Progress.MISSED).stream()
-                .flatMap(missed -> new ScriptVariants(scriptOf(schedule), missed).all().stream())
+                .flatMap(missed -> new ScriptVariants(script, missed).all().stream())
                 .map(variant -> new Schedule(schedule.header(), variant.events())).toList();
     }
 

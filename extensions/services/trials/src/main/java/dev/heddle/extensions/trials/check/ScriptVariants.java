@@ -7,6 +7,7 @@ import dev.heddle.extensions.trials.script.Perturbation;
 import dev.heddle.extensions.trials.script.Perturbation.FailedCall;
 import dev.heddle.extensions.trials.script.Perturbation.Overlap;
 import dev.heddle.extensions.trials.script.Script;
+import dev.heddle.harness.run.replay.NearbySearch;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,7 +17,16 @@ import java.util.stream.Stream;
  * fix often removes the call that a script names, and may only move the bug. So a script passes only if they all do.
  */
 record ScriptVariants(Script script, Transcript missed) {
-    private static final int MAX_VARIANTS = 12;
+    private static final int MAX_VARIANTS = NearbySearch.EXECUTIONS - 1;
+
+    /** If a script holds its request at a line, returns one that waits for a line that never comes. */
+    static Optional<Script> withoutHeldLine(Script script) {
+        if (script.perturbation() instanceof Overlap overlap
+                && overlap.hold().filter(HoldPoint.AtLine.class::isInstance).isPresent()) {
+            return Optional.of(script.with(overlap.holding(Optional.of(new HoldPoint.AtLine("nowhere", 1)))));
+        }
+        return Optional.empty();
+    }
 
     List<Script> all() {
         return variants().stream().map(script::with).toList();

@@ -1,0 +1,186 @@
+package dev.heddle.harness.run.replay;
+
+import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.run.check.Checker;
+import dev.heddle.harness.run.replay.NearbyExecution.Conclusion;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.call.CallLog;
+import java.util.List;
+import java.util.Optional;
+import java.util.PrimitiveIterator;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * The search near a saved schedule whose code may have changed. Its executions have the schedule's commands and faults
+ * in their order.
+ *
+ * <p>It first follows the schedule event for event: commands get today's fields, and messages, preemptions and faults
+ * go to what they name. It then varies what a schedule leaves to chance: times, latencies, and the steps in between.
+ */
+public final class NearbySearch {
+    /** The number of executions after which no further variant is begun. */
+    public static final int EXECUTIONS = 30;
+    /** The number of steps after which no further variant is begun. Only executions under load get that far. */
+    private static final long MAX_STEPS = 5_000_000;
+    /** The seed decides which actors and links are slow, so most variants keep it. */
+    private static final double OTHER_SEED_PROBABILITY = 1.0 / 3;
+    /** The probability of passing over the operation that is the most similar to a preemption's. */
+    private static final double OTHER_SITE_PROBABILITY = 0.4;
+
+    /**
+     * The result of a search.
+     *
+     * @param best the execution with the highest {@link Conclusion}
+     * @param followed the last execution that has only followed the schedule, unless it had to guess a command's fields
+     */
+    public record Result(int executions, Optional<NearbyExecution> best, Optional<NearbyExecution> followed) {}
+
+    private final Coordinator coordinator;
+    private final Schedule saved;
+    private final NearbyExecutions executions;
+    private final PreemptionSites sites;
+    private final Rng rng;
+    private Optional<NearbyExecution> followed = Optional.empty();
+    private long startDelayNanos;
+
+    /** @param isAccepted returns true if the user has accepted the last execution's violation, or all its questions */
+    public NearbySearch(Checker checker, Schedule saved, Predicate<Outcome> isAccepted) {
+        this.saved = saved;
+        coordinator = checker.coordinator();
+        executions = new NearbyExecutions(checker, saved, isAccepted);
+        sites = new PreemptionSites(saved);
+        rng = new Rng(saved.header().seed());
+    }
+
+    /**
+     * Runs the search. The coordinator must just have replayed the saved schedule.
+     *
+     * @param varies false to only follow the schedule
+     */
+    public Result run(boolean varies) {
+        CallLog calls = coordinator.world().port().calls();
+        calls.alwaysKeep(
+                Retiming.namedFaults(saved).stream().map(fault -> fault.point().orElseThrow().call().route()).toList());
+        try {
+            if (saved.isScript()) {
+                playVariantsOfScript();
+            } else {
+                search(varies);
+            }
+        } finally {
+            calls.alwaysKeep(List.of());
+        }
+        return new Result(executions.count(), executions.best(), followed);
+    }
+
+    private void playVariantsOfScript() {
+        ScriptTranslation translation = new ScriptTranslation(saved, coordinator.target().workload().requestList());
+        Variant translated = translation.translated();
+        if (!translated.equals(Variant.of(saved))) {
+            followed = Optional.of(executions.play(translated));
+            executions.consider(followed.get());
+        }
+        Schedule script = translated.toSchedule(saved.header());
+        List<Schedule> variants =
+                mayGoOn() ? coordinator.judges().stream().flatMap(judge -> judge.variants(script).stream()).toList() : List.of();
+        for (int i = 0; i < variants.size() && mayGoOn(); i++) {
+            executions.consider(executions.play(translation.numbered(variants.get(i))));
+        }
+    }
+
+    private void search(boolean varies) {
+        CommandTranslation commands = new CommandTranslation(saved, coordinator);
+        follow(commands.first());
+        if (varies && isTimed() && mayGoOn() && StartDelay.earlyRequests(coordinator.world()) > 0) {
+            startDelayNanos = StartDelay.measure(commands.first(), this::earlyRequestsOf);
+        }
+        if (startDelayNanos > 0 && mayGoOn()) {
+            Optional<NearbyExecution> undelayed = followed.filter(execution -> execution.lost().isEmpty());
+            follow(TimeVariation.delayed(commands.first(), startDelayNanos));
+            followed = undelayed.isPresent() ? undelayed : followed;
+        }
+        followed = followed.filter(_ -> !commands.isAmbiguous());
+        for (int number = 0; varies && mayGoOn(); number++) {
+            runVariant(number < 2 ? commands.first() : commands.random(rng), number);
+        }
+    }
+
+    private boolean mayGoOn() {
+        return !executions.areDecisive() && executions.count() < EXECUTIONS && executions.steps() < MAX_STEPS;
+    }
+
+    private boolean isTimed() {
+        return saved.header().timing().simulated();
+    }
+
+    private int earlyRequestsOf(List<NumberedEvent> commands) {
+        if (executions.areDecisive()) {
+            return 0;
+        }
+        executions.probe(new Variant(saved.header().seed(), commands), sites.newObserver());
+        return StartDelay.earlyRequests(coordinator.world());
+    }
+
+    /** Follows the events, and again whenever an execution has shown a better operation for a preemption. */
+    private void follow(List<NumberedEvent> events) {
+        List<NumberedEvent> aimed = events;
+        List<NumberedEvent> previous;
+        do {
+            previous = aimed;
+            followed = Optional.of(runAtCalls(new Variant(saved.header().seed(), aimed),
+                    FollowerStyle.eventForEvent(isTimed())));
+            aimed = sites.follow(events);
+        } while (!aimed.equals(previous) && mayGoOn());
+    }
+
+    private void runVariant(List<NumberedEvent> commands, int number) {
+        boolean hasPreemptions = saved.events().stream().map(At::plain).anyMatch(Preempt.class::isInstance);
+        // Half of the variants try one operation after the other for the first preemption, and keep all else.
+        boolean keepsTiming = number == 0 || (hasPreemptions && number % 2 == 0);
+        PrimitiveIterator.OfInt ranks = keepsTiming
+                ? IntStream.concat(IntStream.of(number / 2), IntStream.generate(() -> 0)).iterator()
+                : IntStream.generate(this::randomRank).iterator();
+        List<NumberedEvent> events = sites.vary(commands, ranks::nextInt);
+        if (isTimed() && !keepsTiming) {
+            // The recorded commands may have waited for the start too.
+            double share = rng.chance(0.5) ? 1 : rng.nextDouble();
+            events = TimeVariation.random(TimeVariation.delayed(events, TimeVariation.rounded(share * startDelayNanos)),
+                    rng);
+        }
+        long seed = !keepsTiming && number > 2 && rng.chance(OTHER_SEED_PROBABILITY)
+                ? rng.nextLong()
+                : saved.header().seed();
+        runAtCalls(new Variant(seed, events), FollowerStyle.ofVariant(number, rng));
+    }
+
+    private int randomRank() {
+        int rank = 0;
+        while (rng.chance(OTHER_SITE_PROBABILITY)) {
+            rank++;
+        }
+        return rank;
+    }
+
+    /** Runs a variant, and runs it again if a fault has to move to the call that it names. */
+    private NearbyExecution runAtCalls(Variant variant, FollowerStyle style) {
+        NearbyExecution first = runOnce(variant, style);
+        if (Retiming.namedFaults(saved).isEmpty()) {
+            return first;
+        }
+        return executions.withFaultsAtCalls(first, sites.newObserver()).map(moved -> runOnce(moved, style)).orElse(first);
+    }
+
+    private NearbyExecution runOnce(Variant variant, FollowerStyle style) {
+        Follower follower = isTimed()
+                ? new TimedFollower(variant.events(), sites.newObserver(), style)
+                : new StepFollower(variant.events(), sites.newObserver(), style, rng.fork());
+        NearbyExecution execution = executions.follow(variant, follower);
+        executions.consider(execution);
+        return execution;
+    }
+}

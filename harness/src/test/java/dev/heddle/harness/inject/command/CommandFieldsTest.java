@@ -1,0 +1,62 @@
+package dev.heddle.harness.inject.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.support.random.Rng;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CommandFieldsTest {
+    private static final CommandFields FIELDS = new CommandFields(List.of(
+            "Upload[user=\"ann\", count=2, replyTo=client]",
+            "/cart Add[item=Item[sku=1, gift=false], tags=List(\"a\")]",
+            "/cart Add[item=Item[sku=2, gift=true], tags=List()]",
+            "Place(9,\"x\",true)",
+            "Move[priority=0, to=1]",
+            "POST /pay {\"amount\":1,\"note\":\"n\"}",
+            "POST /pay {\"amount\":2}",
+            "POST /orders {\"sku\": 4, \"note\": \"n\"}"));
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '\'', textBlock = """
+            Upload[user="b,]", files=5, replyTo=client]   | Upload[user="b,]", count=5, replyTo=client]
+            Upload[who="bob", replyTo=client]             | Upload[user="bob", count=2, replyTo=client]
+            /cart Add[item=Item[id=7], tags=List("a","b")] | /cart Add[item=Item[sku=7, gift=false], tags=List("a","b")]
+            POST /pay {"sum":0}                           | POST /pay {"amount":0}
+            Place(3,false)                                | Place(3,"x",false)
+            POST /orders {"item":8}                       | POST /orders {"sku": 8, "note": "n"}
+            """)
+    void aCommandKeepsItsValuesInTodaysFields(String recorded, String translated) {
+        assertEquals(translated, FIELDS.translate(recorded, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '\'', textBlock = """
+            Upload("bob",5,client)
+            Upload[count=5,user="bob",replyTo=client]
+            Upload[user="bob", count=5, removed=1, replyTo=client]
+            Upload[user="bob", count=5, replyTo=client
+            Unknown[a=1]
+            buy
+            """)
+    void aCommandStaysIfItIsValidOrWouldLoseAValue(String command) {
+        assertEquals(command, FIELDS.translate(command, 0));
+    }
+
+    @Test
+    void aValueThatFitsTwoFieldsIsTriedInBoth() {
+        Set<String> tried = IntStream.range(0, 20).mapToObj(seed -> FIELDS.translate("Move[x=5]", 0, new Rng(seed)))
+                .collect(Collectors.toSet());
+
+        assertEquals(Set.of("Move[priority=5, to=1]", "Move[priority=0, to=5]"), tried);
+        assertTrue(FIELDS.isAmbiguous("Move[x=5]"));
+        assertFalse(FIELDS.isAmbiguous("Place(3,false)"));
+    }
+}
