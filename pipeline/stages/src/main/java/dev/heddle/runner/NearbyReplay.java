@@ -1,11 +1,12 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.run.replay.MinimalRewrite;
 import dev.heddle.harness.run.replay.NearbyExecution;
 import dev.heddle.harness.run.replay.NearbyExecution.Conclusion;
 import dev.heddle.harness.run.replay.NearbySearch;
-import dev.heddle.harness.run.replay.MinimalRewrite;
 import dev.heddle.harness.run.replay.Replayer;
 import dev.heddle.harness.run.replay.Retiming;
 import dev.heddle.harness.run.replay.Variant;
@@ -32,10 +33,11 @@ record NearbyReplay(Replay replay, Replayer replayer) {
         if (isFollowed && !varies() && Retiming.namedFaults(schedule()).isEmpty()) {
             return asWritten;
         }
-        boolean wasReady = replayer.coordinator().world().phases().isReady() || !asWritten.questions().isEmpty();
+        boolean hasStarted = replayer.coordinator().world().phases().isReady()
+                && Remark.Topic.NOT_UP.textsIn(asWritten.caveats().remarks()).isEmpty();
         NearbySearch.Result search = search();
         // Another execution may make up for a start that was too slow, but not for a check that was left undecided.
-        Conclusion bar = wasReady ? Conclusion.PASSED : Conclusion.UNDECIDED;
+        Conclusion bar = hasStarted || !asWritten.questions().isEmpty() ? Conclusion.PASSED : Conclusion.UNDECIDED;
         return better(search, isFollowed ? bar : Conclusion.INCOMPLETE)
                 .orElseGet(() -> isFollowed ? described(asWritten, search, false) : lost(asWritten, search));
     }

@@ -4,6 +4,7 @@ import static dev.heddle.api.akka.Actors.node;
 
 import akka.actor.AbstractActor;
 import com.sun.net.httpserver.HttpServer;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import java.io.IOException;
@@ -59,7 +60,8 @@ public final class EditedTill {
         boolean isFixed = isFixed(setup);
         return Scenario.processes(1, () -> serve(isFixed))
                 .clientsSend(rng -> "POST /pay {\"amount\":" + rng.between(0, 5) + "}")
-                .never("pays-nothing", s -> s.replies(String.class).stream().anyMatch(text -> text.contains("paid 0")));
+                .never("pays-nothing",
+                        s -> s.replies(HttpReply.class).stream().anyMatch(reply -> reply.body().equals("paid 0")));
     }
 
     private static void serve(boolean isFixed) throws IOException, InterruptedException {
