@@ -41,9 +41,13 @@ public enum Match {
     private boolean hasText(Pending pending, String text) {
         return switch (this) {
             case EXACT, EARLIEST -> pending.hasText(text);
-            case SAME_VALUES -> !pending.hasText(text) && MessageValues.areKept(text, Secrets.mask(pending.text()));
-            case SAME_KIND -> MessageValues.haveSameKind(text, Secrets.mask(pending.text()));
+            case SAME_VALUES -> !pending.hasText(text) && new MessageValues(text).areKeptIn(valuesOf(pending));
+            case SAME_KIND -> new MessageValues(text).hasKindOf(valuesOf(pending));
         };
+    }
+
+    private static MessageValues valuesOf(Pending pending) {
+        return new MessageValues(Secrets.mask(pending.text()));
     }
 
     /** Returns the action for an event, or null if it is not possible now. */

@@ -15,7 +15,9 @@ import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.Timer;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +30,13 @@ final class StepFollower extends Follower {
     /** The number of later events whose steps are not run ahead of their turn. */
     private static final int LOOKAHEAD = 200;
 
+    /** @param isLeftOut true if the schedule has other steps of this kind, and so has probably left out this one */
+    private record Candidate(Pending step, boolean isInTheWay, boolean isLeftOut) {}
+
     private final FollowerStyle style;
     private final Rng rng;
     private final List<Handover> allDeliveries;
+    private final Map<String, MessageValues> valuesByText = new HashMap<>();
     private @Nullable Event awaited;
     private int awaitedNumber;
     private int addedSteps;
@@ -94,9 +100,10 @@ final class StepFollower extends Follower {
             return null;
         }
         List<Handover> later = deliveriesOf(remaining());
-        List<Pending> steps = IntStream.range(0, world.model().choices()).mapToObj(world.model()::choice)
+        List<Candidate> steps = IntStream.range(0, world.model().choices()).mapToObj(world.model()::choice)
                 .filter(step -> step.isQueued() || !onlyQueued)
-                .filter(step -> isInTheWay(step, event) || later.stream().noneMatch(own -> mayBe(step, own)))
+                .map(step -> new Candidate(step, isInTheWay(step, event), !step.isQueued() && hasKnownKind(step)))
+                .filter(one -> one.isInTheWay || later.stream().noneMatch(own -> mayBe(one.step, own)))
                 .sorted(likeliestFirst(event)).toList();
         if (steps.isEmpty()) {
             return null;
@@ -106,17 +113,16 @@ final class StepFollower extends Follower {
             index++;
         }
         addedSteps++;
-        return add(steps.get(index % steps.size()));
+        return add(steps.get(index % steps.size()).step);
     }
 
     /** Orders steps by the chance that they make an event possible. */
-    private Comparator<Pending> likeliestFirst(Event event) {
+    private static Comparator<Candidate> likeliestFirst(Event event) {
         String sender = event.delivery() instanceof Deliver deliver ? Event.nodeOf(deliver.message().from()) : "";
-        return Comparator.comparing((Pending step) -> !isInTheWay(step, event))
-                .thenComparing(step -> !step.isQueued() && allDeliveries.stream().anyMatch(own -> hasKind(step, own)))
-                .thenComparing(step -> !step.isQueued() && step instanceof Timer)
-                .thenComparing(step -> !nodeOf(step).equals(sender))
-                .thenComparing(step -> !event.concerns(nodeOf(step))).thenComparingLong(Pending::serial);
+        return Comparator.comparing((Candidate one) -> !one.isInTheWay).thenComparing(Candidate::isLeftOut)
+                .thenComparing(one -> !one.step.isQueued() && one.step instanceof Timer)
+                .thenComparing(one -> !nodeOf(one.step).equals(sender))
+                .thenComparing(one -> !event.concerns(nodeOf(one.step))).thenComparingLong(one -> one.step.serial());
     }
 
     private static String nodeOf(Pending step) {
@@ -124,7 +130,7 @@ final class StepFollower extends Follower {
     }
 
     /** Returns true for the first message on a channel on which the message of an event comes later. */
-    private static boolean isInTheWay(Pending step, Event event) {
+    private boolean isInTheWay(Pending step, Event event) {
         if (!(step instanceof Message first && event.delivery() instanceof Deliver deliver)) {
             return false;
         }
@@ -133,13 +139,18 @@ final class StepFollower extends Follower {
                 && IntStream.range(channel.choices(), channel.size()).anyMatch(i -> mayBe(channel.get(i), deliver));
     }
 
-    private static boolean mayBe(Pending step, Handover delivery) {
+    private boolean mayBe(Pending step, Handover delivery) {
         return step.receiver().name().equals(delivery.owner())
-                && MessageValues.areKept(textOf(delivery), Secrets.mask(step.text()));
+                && valuesOf(textOf(delivery)).areKeptIn(valuesOf(step.text()));
     }
 
-    private static boolean hasKind(Pending step, Handover delivery) {
-        return MessageValues.haveSameKind(textOf(delivery), step.text());
+    private boolean hasKnownKind(Pending step) {
+        MessageValues values = valuesOf(step.text());
+        return allDeliveries.stream().anyMatch(delivery -> valuesOf(textOf(delivery)).hasKindOf(values));
+    }
+
+    private MessageValues valuesOf(String text) {
+        return valuesByText.computeIfAbsent(text, _ -> new MessageValues(Secrets.mask(text)));
     }
 
     private static String textOf(Handover delivery) {

@@ -1,11 +1,11 @@
 package dev.heddle.harness.support.text;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The values in the text of a message, by which a replay recognizes it after its fields were renamed or added. */
 public final class MessageValues {
@@ -14,45 +14,10 @@ public final class MessageValues {
     /** @param field the last field name before the value, or an empty string */
     private record Value(String field, String word) {}
 
-    private MessageValues() {}
+    private final List<Value> values = new ArrayList<>();
+    private final Set<String> fields = new HashSet<>();
 
-    /** Returns true if two texts begin with the same word, which is usually the name of a class. */
-    public static boolean haveSameKind(String one, String other) {
-        return kindOf(one).equals(kindOf(other));
-    }
-
-    private static String kindOf(String text) {
-        Matcher first = WORD.matcher(text);
-        return first.find() ? first.group("word") : "";
-    }
-
-    /** Returns true if the actual text has all recorded values in their order, and more only in new fields. */
-    public static boolean areKept(String recorded, String actual) {
-        if (!haveSameKind(recorded, actual)) {
-            return false;
-        }
-        List<Value> wanted = valuesOf(recorded);
-        Set<String> recordedFields = fieldsOf(recorded);
-        int found = 0;
-        for (Value value : valuesOf(actual)) {
-            boolean isNewField = !recordedFields.contains(value.field);
-            Value next = found < wanted.size() ? wanted.get(found) : new Value("", "");
-            if (next.word.equals(value.word) && (isNewField || next.field.equals(value.field))) {
-                found++;
-            } else if (!isNewField) {
-                return false;
-            }
-        }
-        return found == wanted.size();
-    }
-
-    private static Set<String> fieldsOf(String text) {
-        return WORD.matcher(text).results().filter(word -> word.group("label") != null).map(word -> word.group("word"))
-                .collect(Collectors.toSet());
-    }
-
-    private static List<Value> valuesOf(String text) {
-        List<Value> values = new ArrayList<>();
+    public MessageValues(String text) {
         String field = "";
         Matcher word = WORD.matcher(text);
         while (word.find()) {
@@ -60,8 +25,35 @@ public final class MessageValues {
                 values.add(new Value(field, word.group("word")));
             } else {
                 field = word.group("word");
+                fields.add(field);
             }
         }
-        return values;
+    }
+
+    /** Returns true if two texts begin with the same word, which is usually the name of a class. */
+    public boolean hasKindOf(MessageValues other) {
+        return kind().equals(other.kind());
+    }
+
+    private String kind() {
+        return values.isEmpty() ? "" : values.getFirst().word;
+    }
+
+    /** Returns true if an actual text has all of these values in their order, and more only in new fields. */
+    public boolean areKeptIn(MessageValues actual) {
+        if (!hasKindOf(actual)) {
+            return false;
+        }
+        int found = 0;
+        for (Value value : actual.values) {
+            boolean isNewField = !fields.contains(value.field);
+            Value next = found < values.size() ? values.get(found) : new Value("", "");
+            if (next.word.equals(value.word) && (isNewField || next.field.equals(value.field))) {
+                found++;
+            } else if (!isNewField) {
+                return false;
+            }
+        }
+        return found == values.size();
     }
 }

@@ -19,6 +19,6 @@ class MessageValuesTest {
             Vote{term=1}              | Veto{term=1}                        | false
             """)
     void aMessageIsKnownByItsValues(String recorded, String actual, boolean isSame) {
-        assertEquals(isSame, MessageValues.areKept(recorded, actual));
+        assertEquals(isSame, new MessageValues(recorded).areKeptIn(new MessageValues(actual)));
     }
 }
