@@ -56,7 +56,8 @@ public record ScheduleText(Schedule schedule, String text, List<Integer> eventLi
             event += isEvent ? 1 : 0;
             List<Event> others = isEvent ? replacements.get(event) : null;
             if (others == null) {
-                boolean isOldSeed = reader.read(line).content().startsWith("seed: ") && seed != schedule.header().seed();
+                boolean isOldSeed =
+                        reader.read(line).content().startsWith("seed: ") && seed != schedule.header().seed();
                 String kept = isOldSeed ? line.replaceFirst("[-+]?[0-9]+", Long.toString(seed)) : line;
                 result.add(kept);
                 contents.add(reader.read(kept).content());

@@ -84,7 +84,8 @@ record NearbyReplay(Replay replay, Replayer replayer) {
         replayer.coordinator().world().port().takeRemarks();
         // A strict replay would diverge at a preemption that has missed its line.
         Result result =
-                replay.execute(replayer, execution.executed().toSchedule(schedule().header()), true, new ExecutionRecorder());
+                replay.execute(replayer, execution.executed().toSchedule(schedule().header()), true,
+                        new ExecutionRecorder());
         boolean hasLostQuestion = execution.conclusion() == Conclusion.QUESTION && result.questions().isEmpty();
         boolean isSame = result.outcome().sameAs(execution.outcome()) && !hasLostQuestion;
         return isSame ? result.skipping(List.of()) : result.differing(REPETITION);

@@ -206,7 +206,8 @@ public record Replay(Schedule schedule, Mode mode, int times, boolean recorded, 
         }
         boolean isSilent =
                 asWritten.outcome() instanceof Outcome.Passed || asWritten.outcome() instanceof Outcome.Diverged;
-        return isSilent && mode != Mode.EXACT ? new NearbyReplay(this, replayer).afterSilentReplay(asWritten) : asWritten;
+        return isSilent && mode != Mode.EXACT ? new NearbyReplay(this, replayer).afterSilentReplay(asWritten)
+                : asWritten;
     }
 
     private static void remarkOnObsoleteCommand(Coordinator coordinator) {

@@ -50,7 +50,8 @@ final class CommandTranslation {
         for (NumberedEvent event : NumberedEvent.allOf(schedule)) {
             if (At.plain(event.event()) instanceof Command command && !command.startsSession()) {
                 Event present =
-                        new Command(command.client(), command.node(), translation.apply(command.text(), event.number()));
+                        new Command(command.client(), command.node(),
+                                translation.apply(command.text(), event.number()));
                 events.add(event.with(event.event() instanceof At at ? at.with(present) : present));
             } else {
                 events.add(event);

@@ -22,7 +22,8 @@ record FollowerStyle(List<Match> rules, int patience, double earlyStepProbabilit
 
     /** The styles of the first variants. The first of them skips what is not possible, as a lenient replay does. */
     private static final List<FollowerStyle> FIRST = List.of(new FollowerStyle(ANY_OCCURRENCE, 0, 0, 0),
-            new FollowerStyle(ANY_OCCURRENCE, MAX_PATIENCE, 0, 0), new FollowerStyle(ANY_OCCURRENCE, MAX_PATIENCE, 1, 0),
+            new FollowerStyle(ANY_OCCURRENCE, MAX_PATIENCE, 0, 0),
+            new FollowerStyle(ANY_OCCURRENCE, MAX_PATIENCE, 1, 0),
             new FollowerStyle(ANY_VALUES, MAX_PATIENCE, 0, 0), new FollowerStyle(ANY_VALUES, MAX_PATIENCE, 1, 0));
 
     /** Returns the style that adds no step, and takes no message with other values. */

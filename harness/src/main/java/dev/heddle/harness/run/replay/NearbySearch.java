@@ -87,7 +87,8 @@ public final class NearbySearch {
         }
         Schedule script = translated.toSchedule(saved.header());
         List<Schedule> variants =
-                mayGoOn() ? coordinator.judges().stream().flatMap(judge -> judge.variants(script).stream()).toList() : List.of();
+                mayGoOn() ? coordinator.judges().stream().flatMap(judge -> judge.variants(script).stream()).toList()
+                        : List.of();
         for (int i = 0; i < variants.size() && mayGoOn(); i++) {
             executions.consider(executions.play(translation.numbered(variants.get(i))));
         }
@@ -172,7 +173,8 @@ public final class NearbySearch {
         if (Retiming.namedFaults(saved).isEmpty()) {
             return first;
         }
-        return executions.withFaultsAtCalls(first, sites.newObserver()).map(moved -> runOnce(moved, style)).orElse(first);
+        return executions.withFaultsAtCalls(first, sites.newObserver()).map(moved -> runOnce(moved, style))
+                .orElse(first);
     }
 
     private NearbyExecution runOnce(Variant variant, FollowerStyle style) {

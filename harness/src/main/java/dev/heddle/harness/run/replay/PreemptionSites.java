@@ -55,7 +55,8 @@ final class PreemptionSites {
             }
             String location = operation.site().location();
             int occurrence = seen.merge(List.of(owner, location), 1, Integer::sum);
-            if (occurrence <= FURTHER_OCCURRENCES || Math.abs(occurrence - recorded.occurrence()) <= FURTHER_OCCURRENCES) {
+            if (occurrence <= FURTHER_OCCURRENCES
+                    || Math.abs(occurrence - recorded.occurrence()) <= FURTHER_OCCURRENCES) {
                 sites.computeIfAbsent(number, first -> new LinkedHashMap<>())
                         .computeIfAbsent(new Place(owner, location, occurrence), _ -> preemptions.pointOf(operation));
             }

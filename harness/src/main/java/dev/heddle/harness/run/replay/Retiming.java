@@ -205,7 +205,8 @@ public final class Retiming {
         }
         List<Event> executed = coordinator.events();
         HitCalls hits = new HitCalls(coordinator.world());
-        return coordinator.observe(() -> faults.stream().filter(fault -> matchingCalls(fault, executed).findAny().isEmpty())
-                .filter(fault -> !hits.interruptedItsCall(fault)).toList());
+        return coordinator
+                .observe(() -> faults.stream().filter(fault -> matchingCalls(fault, executed).findAny().isEmpty())
+                        .filter(fault -> !hits.interruptedItsCall(fault)).toList());
     }
 }

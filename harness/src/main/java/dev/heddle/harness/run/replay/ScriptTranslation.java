@@ -26,7 +26,8 @@ record ScriptTranslation(Schedule saved, RequestList requests) {
         String written = line.part("command");
         String command = Escapes.unescape(written);
         List<String> similar = requests.requests().stream().filter(request -> !request.semantics().isHttp())
-                .map(ListedRequest::name).filter(name -> new MessageValues(command).areKeptIn(new MessageValues(name))).toList();
+                .map(ListedRequest::name).filter(name -> new MessageValues(command).areKeptIn(new MessageValues(name)))
+                .toList();
         if (requests.find(command).isPresent() || similar.size() != 1) {
             return line;
         }

@@ -40,7 +40,8 @@ record ReproductionCase(RunTask.Reproduction task, ReplayJudge judge, ResolvedTa
     private Replay.Mode mode() {
         // Hashes are there to show any difference. A search would undo a change to a list of steps.
         boolean listsOwnSteps =
-                !judge.saved().schedule().header().timing().simulated() && judge.saved().origin() != ScheduleOrigin.FOUND;
+                !judge.saved().schedule().header().timing().simulated()
+                        && judge.saved().origin() != ScheduleOrigin.FOUND;
         return switch (task.strictness()) {
             case EXACT -> Replay.Mode.EXACT;
             case NEARBY -> listsOwnSteps || judge.comparesHashes() ? Replay.Mode.FOLLOWING : Replay.Mode.REPRODUCING;

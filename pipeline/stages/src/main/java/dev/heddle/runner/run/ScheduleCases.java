@@ -52,7 +52,8 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
         return testCase(task.file().toString(), task.file(), () -> {
             ScheduleFile saved = withGivenBugs(readWithChecks(task.file()));
             // A replay that skips events or has other bugs is expected to differ from the recorded hashes.
-            boolean mayDiffer = task.strictness() == RunTask.Strictness.LENIENT || request.settings().has(Settings.BUGS);
+            boolean mayDiffer =
+                    task.strictness() == RunTask.Strictness.LENIENT || request.settings().has(Settings.BUGS);
             return withTarget(saved, saved.schedule().header().target(), target -> {
                 RunListener listener = host.context().listener();
                 listener.begins("replaying " + task.file().getFileName());

@@ -56,7 +56,8 @@ class ScheduleCasesTest {
         RequestRunner runner = new RequestRunner(new HangingHost(), new RunObserver() {});
 
         for (RunTask task : List.of(
-                new RunTask.Schedules(List.of(file)), new RunTask.Reproduction(file, RunTask.Strictness.NEARBY, 1, false, false))) {
+                new RunTask.Schedules(List.of(file)),
+                new RunTask.Reproduction(file, RunTask.Strictness.NEARBY, 1, false, false))) {
             RunResult result = runner.run(new RunRequest(task, List.of(), SettingValues.NONE, out));
             assertEquals(new Verdict(Status.UNSUPPORTED, "unsupported: the scenario hangs"), result.verdict());
         }

@@ -99,8 +99,10 @@ class ChangedCodeTest {
         assertEquals(rewritten, Files.readString(file));
     }
 
+    /** Also leaves out the end, because the preemption may now last longer. */
     private static List<String> linesWithoutOutdatedParts(String schedule) {
-        return Stream.of(schedule.split("\r\n")).map(line -> line.replaceAll("(Pay\\[|EditedTill.java:).*", ""))
+        return Stream.of(schedule.split("\r\n"))
+                .map(line -> line.replaceAll("(Pay\\[|EditedTill.java:).*|at \\S+ end", ""))
                 .toList();
     }
 
