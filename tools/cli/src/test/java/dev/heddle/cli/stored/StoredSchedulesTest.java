@@ -1,6 +1,7 @@
 package dev.heddle.cli.stored;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.cli.CliRun;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +32,17 @@ class StoredSchedulesTest {
 
         assertEquals(ExitCode.VIOLATION, replay.exit(), replay::toString);
         assertTrue(replay.out().contains("violated as recorded, " + violation), replay::toString);
+    }
+
+    /** Its header has the former word {@code invariants}. */
+    @Test
+    @Tag("long")
+    void aClusterThatFormsAndCollapsesReplays() {
+        CliRun replay = CliRun.bundled("replay", StoredFiles.ROOT + "/schedule-2/two-crashes.schedule", "--json");
+
+        assertEquals(ExitCode.VIOLATION, replay.exit(), replay::toString);
+        assertTrue(replay.out().contains("majority-survives"), replay::toString);
+        assertFalse(replay.toString().contains("never formed"), replay::toString);
     }
 
     @Test
