@@ -40,7 +40,7 @@ public record ScheduleText(Schedule schedule, String text, List<Integer> eventLi
     }
 
     /**
-     * Returns the text with a seed, and with some events replaced. All other lines and all comments stay, and so does the origin.
+     * Returns the text with a seed, and with some events replaced. The other lines, the comments and the origin stay.
      *
      * @param replacements by the 1-based number of an event, the events that take its place; none to remove it
      */

@@ -91,6 +91,14 @@ class KeptScheduleTest {
     }
 
     @Test
+    void aCommentThatMayHaveBeenReadAsTextIsNoPass() throws IOException {
+        String fixed = Files.readString(kept).replaceFirst("(?m)^bugs?:.*\n", "");
+        Files.writeString(kept, fixed.replaceFirst("(?m)^deliver .*", "$0 # see #12"));
+
+        assertEquals(ExitCode.INCONCLUSIVE, fuzz().exit());
+    }
+
+    @Test
     void aDamagedScheduleIsNoPass() throws IOException {
         Files.writeString(kept, "nonsense");
 

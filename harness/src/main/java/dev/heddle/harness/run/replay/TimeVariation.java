@@ -70,6 +70,6 @@ final class TimeVariation {
     }
 
     static long rounded(double nanos) {
-        return (long) (nanos / MICRO) * MICRO;
+        return ((long) (nanos / MICRO)) * MICRO;
     }
 }

@@ -14,7 +14,7 @@ public final class Resumption extends NamedTask {
 
     /**
      * @param location the source location at which the code was preempted
-     * @param lengthNanos the length of the preemption, or 0 for the {@linkplain SimulatedTime#preemptionNanos usual one}
+     * @param lengthNanos the length of the preemption, or 0 for the usual length
      */
     public Resumption(Endpoint owner, String location, long lengthNanos) {
         super(owner, TaskKind.RESUME_AT.label(location), false);

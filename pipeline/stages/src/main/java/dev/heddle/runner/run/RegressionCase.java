@@ -74,7 +74,8 @@ record RegressionCase(ReplayJudge judge, ResolvedTarget target, RunContext conte
 
     private CaseResult described(CaseResult ofReplay, Replay.Result replay, RunObserver observer) {
         Optional<String> doubt =
-                ofReplay.status().failsBuild() ? Optional.empty() : lostProbe(replay).or(this::foreignCommand);
+                ofReplay.status().failsBuild() ? Optional.empty()
+                        : lostProbe(replay).or(this::foreignCommand).or(judge.saved()::possibleComment);
         CaseResult judged = doubt.map(judge::stale).orElse(ofReplay);
         String origin = "  when " + file() + " is replayed"
                 + (replay.nearby().isOtherExecution() ? ", in an execution near it" : "");
