@@ -32,11 +32,6 @@ public enum ScheduleOrigin {
         return words;
     }
 
-    /** Returns a schedule's origin, after verifying its checksum. */
-    public static ScheduleOrigin of(String text) {
-        return ScheduleLines.of(text).origin();
-    }
-
     /** @throws IllegalArgumentException if the value of the header names no origin */
     static ScheduleOrigin parse(String value) {
         return find(value).orElseThrow(() -> new IllegalArgumentException(

@@ -16,28 +16,32 @@ class ScheduleOriginTest {
     void eachOriginIsReadBack() throws ScheduleException {
         for (ScheduleOrigin origin : ScheduleOrigin.values()) {
             String text = ScheduleFormat.write(SCHEDULE, origin, List.of());
-            assertEquals(origin, ScheduleOrigin.of(text));
+            assertEquals(origin, originOf(text));
             assertEquals(SCHEDULE, ScheduleFormat.parse(text, "file", Faults.VOCABULARY));
         }
     }
 
     @Test
     void aChangedFileIsNoLongerFound() {
-        assertEquals(ScheduleOrigin.EDITED, ScheduleOrigin.of(FOUND.replace("crash n1", "crash n2")));
-        assertEquals(ScheduleOrigin.EDITED, ScheduleOrigin.of(FOUND.replace("seed: 7", "seed: 8")));
-        assertEquals(ScheduleOrigin.EDITED, ScheduleOrigin.of(FOUND.replaceFirst("found \\w+", "found")));
-        assertEquals(ScheduleOrigin.WRITTEN, ScheduleOrigin.of(FOUND.replaceFirst("origin: .*\n", "")));
+        assertEquals(ScheduleOrigin.EDITED, originOf(FOUND.replace("crash n1", "crash n2")));
+        assertEquals(ScheduleOrigin.EDITED, originOf(FOUND.replace("seed: 7", "seed: 8")));
+        assertEquals(ScheduleOrigin.EDITED, originOf(FOUND.replaceFirst("found \\w+", "found")));
+        assertEquals(ScheduleOrigin.WRITTEN, originOf(FOUND.replaceFirst("origin: .*\n", "")));
     }
 
     @Test
     void commentsAndLineEndsMayChange() {
         assertEquals(ScheduleOrigin.FOUND,
-                ScheduleOrigin.of(FOUND.replace("a comment", "another").replace("\n", "\r\n")));
+                originOf(FOUND.replace("a comment", "another").replace("\n", "\r\n")));
     }
 
     @Test
     void anUnknownOriginIsRefused() {
         String text = FOUND.replaceFirst("found \\w+", "dreamt");
         assertThrows(ScheduleException.class, () -> ScheduleFormat.parse(text, "file", Faults.VOCABULARY));
+    }
+
+    private static ScheduleOrigin originOf(String text) {
+        return ScheduleLines.of(text).origin();
     }
 }

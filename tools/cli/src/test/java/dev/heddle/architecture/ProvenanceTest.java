@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.schedule.ScheduleOrigin;
+import dev.heddle.runner.schedule.ScheduleFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,11 @@ class ProvenanceTest {
         List<Path> wrong = new ArrayList<>();
         for (Path file : schedules) {
             String text = Files.readString(file);
-            if (!text.contains("\norigin: " + ScheduleOrigin.of(text).words())) {
+            // A handwritten schedule has no checksum to verify, and may be malformed on purpose.
+            ScheduleOrigin origin = text.contains("\norigin: " + ScheduleOrigin.WRITTEN.words())
+                    ? ScheduleOrigin.WRITTEN
+                    : ScheduleFile.read(file.toString()).origin();
+            if (!text.contains("\norigin: " + origin.words())) {
                 wrong.add(SourceTree.root().relativize(file));
             }
         }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
+import dev.heddle.runner.schedule.ScheduleFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -223,14 +224,18 @@ class MinimizeCommandTest {
     @Test
     void theResultKeepsTheOriginOfItsInput() throws IOException {
         CliRun.fuzzToy(out.resolve("search"), "--bug", ToyTargets.GREEDY, "--seed", "7");
-        assertEquals(ScheduleOrigin.FOUND, ScheduleOrigin.of(result("search/toy-greedy-45-7")));
+        assertEquals(ScheduleOrigin.FOUND, originOf("search/toy-greedy-45-7"));
 
         minimize(saved(HEAD + "violation: fair-share\n" + TWO_GREETINGS));
-        assertEquals(ScheduleOrigin.WRITTEN, ScheduleOrigin.of(result("toy-greedy-45-7")));
+        assertEquals(ScheduleOrigin.WRITTEN, originOf("toy-greedy-45-7"));
 
         Path forged = saved(HEAD + "violation: fair-share\norigin: found 00000000\n" + TWO_GREETINGS);
         minimize(forged);
-        assertEquals(ScheduleOrigin.EDITED, ScheduleOrigin.of(result("toy-greedy-45-7-2")));
+        assertEquals(ScheduleOrigin.EDITED, originOf("toy-greedy-45-7-2"));
         assertTrue(CliRun.toy("replay", forged.toString()).out().contains("edited)"));
+    }
+
+    private ScheduleOrigin originOf(String run) {
+        return ScheduleFile.read(out.resolve(run).resolve("minimized.schedule").toString()).origin();
     }
 }
