@@ -31,10 +31,9 @@ public final class UnformedCluster {
 
     private static String remedy(ClusterHistory history) {
         if (history.events(ClusterEvent.SeeksCluster.class).findAny().isPresent()) {
-            return "check that the node which is to form it runs and is reachable, and that the seed nodes have the"
-                    + " right addresses and the name of the actor system";
+            return "check that the first seed node is running and is reachable, and that each address in seed-nodes has"
+                    + " the right host, port and actor system name";
         }
-        return "set cluster.seed-nodes, call Cluster.join, or start Cluster Bootstrap; unlike its development builds,"
-                + " Heddle does not join nodes that do none of these";
+        return "set cluster.seed-nodes, call Cluster.join, or start Cluster Bootstrap";
     }
 }
