@@ -55,6 +55,13 @@ class TestcontainersTest extends ContainerCheck {
     }
 
     @Test
+    void anUnreadableFileIsUnsupported() throws Exception {
+        String output = heddle(13, "test UnreadableFiles --executions 1", VERSION_2);
+        assertSays(output.replaceAll("\\s+", " "), "2 unsupported", "a.sql:1: the byte 0xf6 is not valid UTF-8",
+                "with an unreadable file", "larger than the limit of 16 MiB");
+    }
+
+    @Test
     void aContainerEndsWithItsProcess() throws Exception {
         heddle(0, "fuzz " + CrashingShop.class.getName() + "#scenario --executions 3", VERSION_2);
     }

@@ -116,7 +116,7 @@ final class PostgresImage implements ContainerImage, LocalServer {
                 .forEach(image -> scripts.add("CREATE EXTENSION " + image.substring(image.indexOf('/') + 1)));
         container.spec().files().forEach((path, bytes) -> {
             if (path.matches(SCRIPTS + "[^/]+\\.sql")) {
-                scripts.add(textOf(bytes, path));
+                scripts.add(textOf(container, bytes, path));
             } else if (!path.matches(SCRIPTS + "(\\..*|.*\\.md)?")) {
                 throw container.unsupported("the file " + path, "use only *.sql files in " + SCRIPTS);
             }
@@ -124,11 +124,11 @@ final class PostgresImage implements ContainerImage, LocalServer {
         return scripts;
     }
 
-    private static String textOf(byte[] script, String path) {
+    private static String textOf(SimulatedContainer container, byte[] script, String path) {
         try {
             return InputText.decode(script, path);
         } catch (InputTextException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
+            throw container.unsupported("an unreadable script (" + e.getMessage() + ")", "use only scripts in UTF-8");
         }
     }
 }

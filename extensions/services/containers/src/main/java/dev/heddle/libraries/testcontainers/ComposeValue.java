@@ -39,7 +39,7 @@ record ComposeValue(String path, Object content, ComposeVariables variables) {
         try {
             return new ComposeValue("", yaml.load(InputText.read(file.toPath(), MAX_MEBIBYTES)), variables);
         } catch (InputTextException e) {
-            throw unsupported("a file that is not text (" + e.getMessage() + ")");
+            throw unsupported("an unreadable file (" + e.getMessage() + ")");
         } catch (IOException | YAMLException e) {
             throw unsupported("the YAML in " + file.getName() + " (" + e.toString().replaceAll("\\s+", " ") + ")");
         }

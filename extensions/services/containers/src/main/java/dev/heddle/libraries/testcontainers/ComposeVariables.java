@@ -42,7 +42,7 @@ final class ComposeVariables {
         try {
             lines = InputText.read(file, ComposeValue.MAX_MEBIBYTES).lines().toList();
         } catch (InputTextException e) {
-            throw ComposeValue.unsupported("a file that is not text (" + e.getMessage() + ")");
+            throw ComposeValue.unsupported("an unreadable file (" + e.getMessage() + ")");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
