@@ -35,38 +35,54 @@ public final class InputText {
 
     /** @param name the file's name in messages */
     public static String read(Path file, String name, int maxMebibytes) throws IOException {
-        requireSize(Files.size(file), name, maxMebibytes, Runtime.getRuntime().maxMemory());
-        try (InputStream in = Files.newInputStream(file)) {
-            return read(in, name, maxMebibytes);
-        }
+        return decode(readBytes(file, name, maxMebibytes), name);
     }
 
     /** Returns the text of a stream, such as a resource, and leaves it open. */
     public static String read(InputStream in, String name, int maxMebibytes) throws IOException {
+        return decode(readBytes(in, name, maxMebibytes), name);
+    }
+
+    /** @throws InputTextException if the file is too large */
+    public static byte[] readBytes(Path file, String name, int maxMebibytes) throws IOException {
+        requireSize(Files.size(file), name, maxMebibytes, Runtime.getRuntime().maxMemory());
+        try (InputStream in = Files.newInputStream(file)) {
+            return readBytes(in, name, maxMebibytes);
+        }
+    }
+
+    /** @throws InputTextException if the stream is too long */
+    public static byte[] readBytes(InputStream in, String name, int maxMebibytes) throws IOException {
         long heap = Runtime.getRuntime().maxMemory();
         long limit = Math.min((long) maxMebibytes * MIB, heap / HEAP_PER_BYTE);
         byte[] bytes = in.readNBytes(Math.toIntExact(limit + 1));
         requireSize(bytes.length, name, maxMebibytes, heap);
-        return decode(bytes, name);
+        return bytes;
     }
 
     /** Returns the text of a file's content. */
     public static String decode(byte[] bytes, String name) throws InputTextException {
-        Charset charset = charsetOf(bytes);
-        ByteBuffer in = withoutMark(bytes);
-        String text;
-        try {
-            text = charset.newDecoder().decode(in).toString();
-        } catch (CharacterCodingException e) {
-            throw new InputTextException(name, lineAfter(new String(bytes, 0, in.position(), charset)),
-                    "the byte 0x%02x is not valid %s; save the file as UTF-8".formatted(bytes[in.position()], charset));
-        }
+        String text = decode(bytes, withoutMark(bytes), charsetOf(bytes), name);
         int nul = text.indexOf('\0');
         if (nul >= 0) {
             throw new InputTextException(name, lineAfter(text.substring(0, nul)), "unexpected NUL byte, as in a binary"
                     + " file or in UTF-16 without a byte order mark; save the file as UTF-8");
         }
         return text;
+    }
+
+    /** Returns a text whose UTF-8 encoding is exactly the given bytes, with any byte order mark or NUL. */
+    public static String decodeVerbatim(byte[] bytes, String name) throws InputTextException {
+        return decode(bytes, ByteBuffer.wrap(bytes), StandardCharsets.UTF_8, name);
+    }
+
+    private static String decode(byte[] bytes, ByteBuffer in, Charset charset, String name) throws InputTextException {
+        try {
+            return charset.newDecoder().decode(in).toString();
+        } catch (CharacterCodingException e) {
+            throw new InputTextException(name, lineAfter(new String(bytes, 0, in.position(), charset)),
+                    "the byte 0x%02x is not valid %s; save the file as UTF-8".formatted(bytes[in.position()], charset));
+        }
     }
 
     /**

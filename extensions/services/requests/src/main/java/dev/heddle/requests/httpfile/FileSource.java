@@ -19,12 +19,12 @@ sealed interface FileSource {
     int MAX_MEBIBYTES = 64;
 
     /**
-     * Returns the text of a file, given its path relative to the request file. Returns nothing if there is no such
+     * Returns the content of a file, given its path relative to the request file. Returns nothing if there is no such
      * file, or if it {@linkplain #isOutside is outside}.
      *
      * @param name the file's name in messages
      */
-    Optional<String> read(String path, String name) throws IOException;
+    Optional<byte[]> read(String path, String name) throws IOException;
 
     /** Returns true if a file's real path is not in the request file's project. */
     default boolean isOutside(String path) {
@@ -54,7 +54,8 @@ sealed interface FileSource {
     /** Returns the text of a file, or nothing if there is none. */
     default Optional<String> text(String path, String name) {
         try {
-            return read(path, name);
+            Optional<byte[]> content = read(path, name);
+            return content.isEmpty() ? Optional.empty() : Optional.of(InputText.decode(content.get(), name));
         } catch (InputTextException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         } catch (IOException e) {
@@ -62,20 +63,35 @@ sealed interface FileSource {
         }
     }
 
-    /** Returns the text of a file that a line refers to. */
-    default String included(String path, FileLine line) {
+    /** Returns the text of a script that a line refers to. */
+    default String includedScript(String path, FileLine line) {
+        return included(path, line, InputText::decode);
+    }
+
+    /** Returns the text of a body that a line refers to. A server must get the bytes that the file has. */
+    default String includedBody(String path, FileLine line) {
+        return included(path, line, InputText::decodeVerbatim);
+    }
+
+    private String included(String path, FileLine line, ContentDecoder decoder) {
         try {
             if (isOutside(path)) {
                 throw line.error("the real path of '" + path + "' is outside the project",
                         "copy the file into the project");
             }
-            return read(path, path).orElseThrow(() -> line.error("cannot find the file '" + path + "'",
+            byte[] content = read(path, path).orElseThrow(() -> line.error("cannot find the file '" + path + "'",
                     "specify a path relative to the request file"));
+            return decoder.decode(content, path);
         } catch (InputTextException e) {
             throw line.error("cannot include " + e.getMessage(), "binary files are unsupported");
         } catch (IOException | InvalidPathException e) {
             throw line.error("cannot read the file '" + path + "' (" + e + ")", "check its name and permissions");
         }
+    }
+
+    /** A conversion of a file's content to text. */
+    interface ContentDecoder {
+        String decode(byte[] content, String name) throws InputTextException;
     }
 
     /** A directory of the real file system. */
@@ -86,9 +102,12 @@ sealed interface FileSource {
         }
 
         @Override
-        public Optional<String> read(String path, String name) throws IOException {
+        public Optional<byte[]> read(String path, String name) throws IOException {
             Path file = directory.resolve(path);
-            return project.hasFile(file) ? Optional.of(InputText.read(file, name, MAX_MEBIBYTES)) : Optional.empty();
+            if (!project.hasFile(file)) {
+                return Optional.empty();
+            }
+            return Optional.of(InputText.readBytes(file, name, MAX_MEBIBYTES));
         }
 
         @Override
@@ -109,7 +128,7 @@ sealed interface FileSource {
     /** A directory in a jar file. Its name is empty or ends with a slash. */
     record InArchive(ClassLoader loader, String directory) implements FileSource {
         @Override
-        public Optional<String> read(String path, String name) throws IOException {
+        public Optional<byte[]> read(String path, String name) throws IOException {
             String resource = Path.of(directory + path).normalize().toString().replace('\\', '/');
             URL url = loader.getResource(resource);
             if (url != null && url.getProtocol().equals("file")) {
@@ -117,7 +136,10 @@ sealed interface FileSource {
                 return FileSource.around(resource, loader).read(Path.of(resource).getFileName().toString(), name);
             }
             try (InputStream content = loader.getResourceAsStream(resource)) {
-                return content == null ? Optional.empty() : Optional.of(InputText.read(content, name, MAX_MEBIBYTES));
+                if (content == null) {
+                    return Optional.empty();
+                }
+                return Optional.of(InputText.readBytes(content, name, MAX_MEBIBYTES));
             }
         }
     }
@@ -125,7 +147,7 @@ sealed interface FileSource {
     /** The surroundings of a text that is not in any file. */
     record Nowhere() implements FileSource {
         @Override
-        public Optional<String> read(String path, String name) {
+        public Optional<byte[]> read(String path, String name) {
             return Optional.empty();
         }
     }

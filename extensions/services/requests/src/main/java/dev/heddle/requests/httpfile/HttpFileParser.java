@@ -211,7 +211,7 @@ final class HttpFileParser {
     private List<Term> readInclude() {
         FileLine line = lines.pop();
         Matcher include = match(INCLUDE, line);
-        List<Term> terms = TermLists.parse(line.withText(source.included(include.group(2).strip(), line)));
+        List<Term> terms = TermLists.parse(line.withText(source.includedBody(include.group(2).strip(), line)));
         if (include.group(1) != null) {
             return terms;
         }
@@ -240,7 +240,7 @@ final class HttpFileParser {
         String rest = first.text().strip().substring(1).strip();
         List<FileLine> script = rest.startsWith("{%")
                 ? readInlineScript(first.withText(rest.substring(2)))
-                : FileLine.split(rest, source.included(rest, first));
+                : FileLine.split(rest, source.includedScript(rest, first));
         assignments.addAll(ScriptReader.read(script, request, globalKind));
     }
 

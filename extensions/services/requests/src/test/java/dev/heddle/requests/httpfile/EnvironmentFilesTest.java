@@ -136,6 +136,16 @@ class EnvironmentFilesTest {
     }
 
     @Test
+    void anIncludedBodyIsSentAsItsFileHasIt() throws IOException {
+        String body = "\uFEFFname;city\0\r\n";
+        Path file = write("http/body.csv", body);
+        assertEquals(body, new FileClient(load("POST /a\n\n< body.csv", Optional.empty())).sent(0).body());
+
+        Files.writeString(file, "name", StandardCharsets.UTF_16);
+        assertRejected("POST /a\n\n< body.csv", Optional.empty(), "body.csv:1: the byte 0xfe is not valid UTF-8");
+    }
+
+    @Test
     void readsResourcesInDirectoriesAndArchives() throws IOException {
         Path classes = directory.resolve("project/classes");
         Path jar = directory.resolve("shop.jar");

@@ -77,8 +77,10 @@ class HttpFilePropertiesTest {
         assertEquals("user=Zo%C3%AB&city=K%C3%B6ln%20%20am%20Rhein", ((ResolvedRequest) expected.getFirst()).body());
         SeededCases.run(100, rng -> {
             for (Map.Entry<String, String> file : FILES.entrySet()) {
-                String text = file.getKey().equals("body.json") ? file.getValue() : saved(file.getValue(), rng);
-                Files.write(directory.resolve(file.getKey()), SavedForms.encoded(text, rng));
+                // An included body is sent as it is, so another form of it is another request.
+                if (!file.getKey().equals("body.json")) {
+                    Files.write(directory.resolve(file.getKey()), SavedForms.encoded(saved(file.getValue(), rng), rng));
+                }
             }
             assertEquals(expected, resolved());
         });
