@@ -1,6 +1,5 @@
 package dev.heddle.requests.document;
 
-import com.google.gson.Strictness;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,16 +20,16 @@ public record DataTree(Optional<Object> content) {
 
     /** @throws IllegalArgumentException if the text is malformed */
     static DataTree ofJson(String text) {
-        return of(JsonSyntax.parse(text, Strictness.STRICT));
+        return of(JsonSyntax.parse(text));
     }
 
     /**
-     * Parses a file that people edit, which may have comments.
+     * Parses a file that people edit, which may have comments and trailing commas.
      *
      * @throws IllegalArgumentException if the text is malformed or nested too deeply
      */
     public static DataTree ofJsonFile(String text) {
-        return of(JsonSyntax.parse(text, Strictness.LENIENT));
+        return ofJson(EditedJson.toStrict(text));
     }
 
     /** Parses any JSON value, such as the body of a reply. Returns a missing value if the text is not JSON. */

@@ -14,7 +14,7 @@ import dev.heddle.harness.support.text.Numerals;
 import java.io.IOException;
 import java.io.StringReader;
 
-/** Conversions between JSON and maps, lists, strings, numbers, booleans and null. */
+/** Conversions between strict JSON and maps, lists, strings, numbers, booleans and null. */
 final class JsonSyntax {
     /** The end of a position. In a deeply nested file, it is too long for a message. */
     private static final String PATH = "(?s) path .*";
@@ -22,9 +22,9 @@ final class JsonSyntax {
     private JsonSyntax() {}
 
     /** @throws IllegalArgumentException if the text is malformed; the message has the position */
-    static Object parse(String text, Strictness strictness) {
+    static Object parse(String text) {
         // Replies are parsed during executions, and warm caches would make one execution depend on those before it.
-        Gson gson = new GsonBuilder().setStrictness(strictness)
+        Gson gson = new GsonBuilder().setStrictness(Strictness.STRICT)
                 .setObjectToNumberStrategy(number -> Numerals.parse(number.nextString())).create();
         JsonReader reader = gson.newJsonReader(new StringReader(text));
         try {

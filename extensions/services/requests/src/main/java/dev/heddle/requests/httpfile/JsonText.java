@@ -6,15 +6,10 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Conversions between JSON text and maps, lists, strings, numbers and booleans. */
 final class JsonText {
-    private static final String STRING = "((?<!\\\\)\"(?:[^\"\\\\]++|\\\\.)*+\")";
-    private static final Pattern STRING_OR_COMMENT = Pattern.compile(STRING + "|//.*|(?s:/\\*.*?(?:\\*/|\\z))");
-    private static final Pattern STRING_OR_TRAILING_COMMA = Pattern.compile(STRING + "|,(?=\\s*+[}\\]])");
-
     private JsonText() {}
 
     /** Returns the value of a JSON text, or nothing if the text is not JSON or is {@code null}. */
@@ -24,8 +19,11 @@ final class JsonText {
 
     /** Parses the JSON of an editor's settings, which may have comments and trailing commas. */
     static Optional<Object> parseSettings(String text) {
-        String withoutComments = STRING_OR_COMMENT.matcher(text).replaceAll("$1");
-        return parse(STRING_OR_TRAILING_COMMA.matcher(withoutComments).replaceAll("$1"));
+        try {
+            return DataTree.ofJsonFile(text).content();
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the text that a value has in a request: a string without quotes, and anything else as JSON. */

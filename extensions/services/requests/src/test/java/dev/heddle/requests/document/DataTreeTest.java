@@ -2,6 +2,7 @@ package dev.heddle.requests.document;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,5 +30,18 @@ class DataTreeTest {
     @Test
     void anInfiniteNumberIsWrittenAsNull() {
         assertEquals("[null]", DataTree.ofJson("[1e999]").toJson());
+    }
+
+    @Test
+    void aFileMayHaveCommentsAndTrailingCommas() {
+        String file = "// a \"note\n{\"a\": [1, 2, /* ] */ ], \"b\": \"\\\",]//x\\\\\", // last\r}";
+        assertEquals("{\"a\":[1,2],\"b\":\"\\\",]//x\\\\\"}", DataTree.ofJsonFile(file).toJson());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[ture]", "[1,,2]", "[,]", "[1,,]", "{a: 1}", "['a']", "[1; 2]", "[1/**/2]", "[\"\\"})
+    void aFileIsOtherwiseStrict(String json) {
+        Exception error = assertThrows(IllegalArgumentException.class, () -> DataTree.ofJsonFile("/*\n*/" + json));
+        assertTrue(error.getMessage().startsWith("malformed JSON at line 2 "), error::getMessage);
     }
 }
