@@ -11,6 +11,7 @@ import org.snakeyaml.engine.v2.api.ConstructNode;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.DocumentStartEvent;
@@ -45,9 +46,10 @@ public final class YamlLoader implements Function<String, Object> {
     /** The parser copies the whole of a long word each time that it refills its buffer. */
     private static final int MAX_BUFFER = 1 << 20;
     private static final String MERGE_KEY = "<<";
+    private static final ScalarResolver RESOLVER = new CoreSchema().getScalarResolver();
+    private static final Map<Tag, ConstructNode> CONSTRUCTORS = new CoreSchema().getSchemaTagConstructors();
 
-    private final ScalarResolver resolver = new CoreSchema().getScalarResolver();
-    private final Map<Tag, ConstructNode> constructors = new CoreSchema().getSchemaTagConstructors();
+    private final Function<String, Object> scalars;
     private final Map<Anchor, LoadedNode> anchors = new HashMap<>();
     private Iterator<Event> events;
     private long growth;
@@ -65,11 +67,20 @@ public final class YamlLoader implements Function<String, Object> {
         }
     }
 
+    public YamlLoader() {
+        this(YamlLoader::coreScalar);
+    }
+
+    /** @param scalars returns the value of a scalar that is not written as a string */
+    YamlLoader(Function<String, Object> scalars) {
+        this.scalars = scalars;
+    }
+
     /**
      * Returns the list of a text's documents.
      *
      * @throws IllegalArgumentException if the text is malformed
-     * @throws IndexOutOfBoundsException if it is nested too deeply, or its aliases expand to too much data
+     * @throws YamlLimitException if it is nested too deeply, or its aliases expand to too much data
      */
     @Override
     public List<Object> apply(String text) {
@@ -88,7 +99,7 @@ public final class YamlLoader implements Function<String, Object> {
         } catch (MarkedYamlEngineException e) {
             String position = e.getProblemMark().map(YamlLoader::at).orElse("");
             throw new IllegalArgumentException("malformed YAML" + position + ": " + e.getProblem(), e);
-        } catch (YamlEngineException | NumberFormatException e) {
+        } catch (YamlEngineException | NumberFormatException | IndexOutOfBoundsException e) {
             throw new IllegalArgumentException("malformed YAML: " + e.getMessage(), e);
         }
         return documents;
@@ -127,7 +138,7 @@ public final class YamlLoader implements Function<String, Object> {
         }
         growth += node.size;
         if (growth > MAX_GROWTH) {
-            throw new IndexOutOfBoundsException(
+            throw new YamlLimitException(
                     "the alias" + at(alias) + " expands to too much data; remove the nested aliases");
         }
         checkedDepth(depth + node.height, alias);
@@ -136,7 +147,7 @@ public final class YamlLoader implements Function<String, Object> {
 
     private static int checkedDepth(int depth, Event event) {
         if (depth > MAX_DEPTH) {
-            throw new IndexOutOfBoundsException(
+            throw new YamlLimitException(
                     "nested more than " + MAX_DEPTH + " levels deep" + at(event) + "; flatten it");
         }
         return depth;
@@ -145,16 +156,17 @@ public final class YamlLoader implements Function<String, Object> {
     private Object scalar(ScalarEvent scalar) {
         String text = scalar.getValue();
         boolean isString = scalar.getTag().map(Tag.STR.getValue()::equals).orElse(!scalar.isPlain());
-        if (isString || text.length() > MAX_NUMERAL_LENGTH) {
-            return text;
-        }
-        Tag tag = resolver.resolve(text, true);
+        return isString || text.length() > MAX_NUMERAL_LENGTH ? text : scalars.apply(text);
+    }
+
+    private static Object coreScalar(String text) {
+        Tag tag = RESOLVER.resolve(text, true);
         // The resolver overlooks the spellings that do not begin with "n".
         if (tag.equals(Tag.NULL) || CoreScalarResolver.NULL.matcher(text).matches()) {
             return null;
         }
         boolean isTyped = tag.equals(Tag.BOOL) || tag.equals(Tag.INT) || tag.equals(Tag.FLOAT);
-        return isTyped ? constructors.get(tag).construct(new ScalarNode(tag, text, scalar.getScalarStyle())) : text;
+        return isTyped ? CONSTRUCTORS.get(tag).construct(new ScalarNode(tag, text, ScalarStyle.PLAIN)) : text;
     }
 
     private LoadedNode sequence(int depth) {

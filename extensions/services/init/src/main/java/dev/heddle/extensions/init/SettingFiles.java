@@ -76,7 +76,7 @@ final class SettingFiles {
         List<Map<String, String>> documents = new ArrayList<>();
         try {
             List<DataTree> trees = name.endsWith(".properties") ? properties(in)
-                    : Documents.READER.yaml(InputText.read(in, name, DocumentFile.MAX_MEBIBYTES));
+                    : Documents.READER.settingsYaml(InputText.read(in, name, DocumentFile.MAX_MEBIBYTES));
             for (DataTree tree : trees) {
                 Map<String, String> values = new TreeMap<>();
                 tree.members().forEach((key, value) -> flatten(key, value, values));

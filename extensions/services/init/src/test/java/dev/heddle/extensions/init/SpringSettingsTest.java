@@ -64,6 +64,14 @@ class SpringSettingsTest {
         assertEquals(List.of("demo,postgres"), settings.alternatives());
     }
 
+    @ParameterizedTest
+    @CsvSource({"on, true", "NO, false", "010, 8", "1_000, 1000", "2026-01-31, 2026-01-31", "\"on\", on", "~, ''"})
+    void yamlHasTheValuesOfVersion11(String written, String value) throws IOException {
+        Files.writeString(project.resolve("application.yml"), "x: " + written);
+
+        assertEquals(value, settings().values(name -> "").get("x"));
+    }
+
     private SpringSettings settings(String... lines) throws IOException {
         Files.write(project.resolve("application.properties"), List.of(lines));
         return new SpringSettings(new BuiltModule(project, Path.of(""), List.of(project), List.of()));

@@ -35,21 +35,28 @@ public final class DocumentReader {
     }
 
     /**
-     * Returns the documents of a YAML 1.2 file.
+     * Returns the documents of an application's settings, which are YAML 1.1.
      *
      * @throws IllegalArgumentException if the text is malformed
      * @throws OversizedDocumentException if it is nested too deeply, or its aliases expand to too much data
      */
-    public List<DataTree> yaml(String text) throws IOException {
+    public List<DataTree> settingsYaml(String text) throws IOException {
+        return yaml("SettingsYamlLoader", text);
+    }
+
+    private List<DataTree> yaml(String converter, String text) throws IOException {
         try {
-            return DataTree.of(converter("YamlLoader").apply(text)).items();
-        } catch (IndexOutOfBoundsException e) {
-            throw new OversizedDocumentException(e.getMessage(), e);
+            return DataTree.of(converter(converter).apply(text)).items();
+        } catch (IllegalArgumentException e) {
+            if (e.getClass().getName().equals(PACKAGE + "YamlLimitException")) {
+                throw new OversizedDocumentException(e.getMessage(), e);
+            }
+            throw e;
         }
     }
 
     /**
-     * Returns the object in a JSON or YAML file.
+     * Returns the object in a JSON or YAML 1.2 file.
      *
      * @throws IllegalArgumentException if the text is malformed
      */
@@ -57,7 +64,7 @@ public final class DocumentReader {
         if (JSON_START.matcher(text).lookingAt()) {
             return DataTree.ofJsonFile(text);
         }
-        return yaml(text).stream().filter(DataTree::exists).findFirst().orElse(DataTree.MISSING);
+        return yaml("YamlLoader", text).stream().filter(DataTree::exists).findFirst().orElse(DataTree.MISSING);
     }
 
     /**
