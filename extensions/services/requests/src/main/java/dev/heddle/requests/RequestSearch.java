@@ -5,6 +5,7 @@ import dev.heddle.requests.convert.RouteList;
 import dev.heddle.requests.document.DataTree;
 import dev.heddle.requests.document.DocumentFile;
 import dev.heddle.requests.document.DocumentReader;
+import dev.heddle.requests.document.OversizedDocumentException;
 import dev.heddle.requests.draft.CsrfLinks;
 import dev.heddle.requests.draft.IdLinks;
 import dev.heddle.requests.draft.OwnServer;
@@ -212,6 +213,8 @@ public final class RequestSearch {
     private Map<String, DataTree> environmentsIn(DocumentFile file) {
         try {
             return read(file).map(DataTree::ofJsonFile).orElse(DataTree.MISSING).members();
+        } catch (OversizedDocumentException e) {
+            throw new OversizedSourceException("cannot read " + file.name() + ": " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
             warnings.add("cannot read " + file.name() + ": " + e.getMessage());
             return Map.of();

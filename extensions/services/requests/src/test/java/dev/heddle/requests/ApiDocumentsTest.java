@@ -134,6 +134,22 @@ class ApiDocumentsTest {
         assertHas(DraftedProject.of(project).warnings(), "shop.json: the file is larger than the limit of 100 MiB");
     }
 
+    @Test
+    void deepNestingIsRefusedInAReferencedFile() throws IOException {
+        Files.writeString(project.resolve("part.yaml"), "a: " + nested(300));
+        Exception refusal = assertThrows(OversizedSourceException.class,
+                () -> DraftedProject.with(project, "shop.yaml", YAML.replace("example:", "$ref: part.yaml #")));
+        assertHas(refusal.getMessage(), "part.yaml: nested more than 255 levels deep");
+    }
+
+    @Test
+    void deepNestingIsRefusedInAnEnvironmentFile() throws IOException {
+        Files.writeString(project.resolve("http-client.env.json"), "{\"a\": " + nested(300) + "}");
+        Exception refusal = assertThrows(OversizedSourceException.class,
+                () -> DraftedProject.with(project, "shop.http", "GET /notes/{{id}}\n"));
+        assertHas(refusal.getMessage(), "http-client.env.json: nested more than 255 levels deep");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"shop.yaml", "shop.json", "postman.json"})
     void deepNestingIsRefused(String name) throws IOException {

@@ -149,6 +149,8 @@ final class ReferencedFiles {
             budget.allowFor(text);
             try {
                 parsed.put(file, reader.jsonOrYaml(text));
+            } catch (OversizedDocumentException e) {
+                throw new OversizedDocumentException(file.name() + ": " + e.getMessage(), e);
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(file.name() + ": " + e.getMessage(), e);
             }
