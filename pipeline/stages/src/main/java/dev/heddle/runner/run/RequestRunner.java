@@ -9,6 +9,7 @@ import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.result.TestCase;
+import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ public record RequestRunner(RunHost host, RunObserver observer) {
     public RunResult run(RunRequest request) {
         OperatingSystem.requireSupported();
         warnAboutMistypedDirectory(request.settings());
+        warnAboutFormerList(request.settings());
         return switch (request.task()) {
             case RunTask.Fuzz fuzz -> new ScenarioRun(request, fuzz, host, observer).run();
             case RunTask.Schedules schedules ->
@@ -54,6 +56,15 @@ public record RequestRunner(RunHost host, RunObserver observer) {
         if (!values.isDefault(Settings.REGRESSIONS) && !isCreated && !Files.exists(directory)) {
             host.context().listener().note(values.spelling(Settings.REGRESSIONS) + " " + directory
                     + " is not a directory, so no schedule is replayed; correct the path");
+        }
+    }
+
+    /** Warns about a list of accepted failures that has its former name, unless the user has specified a list. */
+    private void warnAboutFormerList(SettingValues values) {
+        Path former = values.get(Settings.REGRESSIONS).resolve("known-flaky.txt");
+        if (!values.has(Settings.ACCEPT) && Files.exists(former)) {
+            host.context().listener().note(former + " is not read, so it accepts nothing; rename it to "
+                    + AcceptedFailures.FILE_NAME + ", or move its entries there");
         }
     }
 }

@@ -88,13 +88,6 @@ public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> ent
         }
     }
 
-    /** Returns the list in a directory of regression schedules. The first builds gave it another name. */
-    public static Path fileIn(Path regressions) {
-        Path file = regressions.resolve(FILE_NAME);
-        Path former = regressions.resolve("known-flaky.txt");
-        return !Files.exists(file) && Files.exists(former) ? former : file;
-    }
-
     static String key(String name) {
         return name.replaceAll("\\R", " ").strip();
     }

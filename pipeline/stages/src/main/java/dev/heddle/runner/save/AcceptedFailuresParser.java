@@ -20,7 +20,9 @@ final class AcceptedFailuresParser {
     private static final Pattern FAILURE = Pattern.compile("(?s)fails\\h++with\\h++(.+)");
     /** Matches a class name with an optional comment. The name of a test may contain anything after its class. */
     private static final Pattern CLASS_NAME = Pattern.compile("(?s)(all\\s++tests|[^\\s#]++)(?:\\s++#.*)?");
-    private static final Pattern TEST_NAME = Pattern.compile("(?s)[^\\s#]++#.*");
+    /** Matches a name that cannot be a signature, as the id of a property is not capitalized like a class. */
+    private static final Pattern EVIDENT_NAME =
+            Pattern.compile("(?s)(all\\s++tests|([^\\s#]*\\.)?\\p{Lu}[^\\s#.-]*+)(\\s*+#.*)?");
     private static final Pattern BLANKS = Pattern.compile("\\s+");
     /** Matches indentation, which has no-break spaces if it was copied from a web page. */
     private static final Pattern INDENT = Pattern.compile("^\\h*+");
@@ -87,13 +89,12 @@ final class AcceptedFailuresParser {
 
     private void beginEntry(String line, boolean isInEntry) {
         String words = line.strip();
-        Matcher className = CLASS_NAME.matcher(words);
-        boolean isClassName = className.matches();
-        if (isInEntry && !isClassName && !TEST_NAME.matcher(words).matches()) {
+        if (isInEntry && !EVIDENT_NAME.matcher(words).matches()) {
             throw error("expected 'fails with SIGNATURE', but found '" + Excerpt.ofValue(words)
-                    + "'; correct the line, or begin a comment with '#'");
+                    + "'; correct the line, remove the indentation of a name, or begin a comment with '#'");
         }
-        name = isClassName ? BLANKS.matcher(className.group(1)).replaceAll(" ") : words;
+        Matcher className = CLASS_NAME.matcher(words);
+        name = className.matches() ? BLANKS.matcher(className.group(1)).replaceAll(" ") : words;
         indentOfName = indentOf(line);
         // After a Git merge, a name may appear twice. Keep all its signatures and its last schedule.
         failures.putIfAbsent(name, new TreeSet<>());

@@ -166,7 +166,8 @@ public record SettingValues(Map<String, Given> given) {
 
     /** Reads the accepted failures. A user-specified file must exist, unless it is going to be written. */
     public AcceptedFailures accepted() {
-        Path file = find(Settings.ACCEPT).orElseGet(() -> AcceptedFailures.fileIn(get(Settings.REGRESSIONS)));
+        Path file =
+                find(Settings.ACCEPT).orElseGet(() -> get(Settings.REGRESSIONS).resolve(AcceptedFailures.FILE_NAME));
         if (has(Settings.ACCEPT) && !get(Settings.WRITE_ACCEPTED) && !Files.exists(file)) {
             throw new UsageException(spelling(Settings.ACCEPT) + ": cannot read " + file + ": no such file");
         }

@@ -52,11 +52,21 @@ class AcceptedFailuresTest {
         Map<String, String> refusals = Map.of(
                 "\n  fails with in-stock\n", ":2: this failure belongs to no test or scenario",
                 "Shop\n  fail with in-stock\n", ":2: expected 'fails with SIGNATURE', but found 'fail with in-stock'",
+                "Shop\n  sold-once\n  fails with a\n", ":2: expected 'fails with SIGNATURE', but found 'sold-once'",
+                "Shop\n  atomicity # why\n", ":2: expected 'fails with SIGNATURE', but found 'atomicity # why'",
                 "Shop\nheddle-schedule 1\n", ":2: this schedule belongs to no test");
         for (Map.Entry<String, String> refusal : refusals.entrySet()) {
             Files.writeString(file, refusal.getKey());
             String message = assertThrows(UsageException.class, () -> AcceptedFailures.read(file, false)).getMessage();
             assertTrue(message.startsWith(file + refusal.getValue()), message);
+        }
+    }
+
+    @Test
+    void theNameOfAClassOrATestMayBeIndented(@TempDir Path directory) throws IOException {
+        for (String name : Set.of("com.example.Bank", "Bank#it pays", AcceptedFailures.ALL_TESTS)) {
+            Path file = Files.writeString(directory.resolve("list.txt"), "Shop\n " + name + "\n  fails with a\n");
+            assertEquals(Set.of("a"), AcceptedFailures.read(file, false).signatures(name));
         }
     }
 }

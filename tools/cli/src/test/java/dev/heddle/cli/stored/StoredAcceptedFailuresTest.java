@@ -65,10 +65,20 @@ class StoredAcceptedFailuresTest {
     }
 
     @Test
-    void aListOfKnownFlakyTestsIsReadUnderItsFormerName() throws IOException {
-        Files.copy(ACCEPTED.resolve("known-flaky.txt"), out.resolve("known-flaky.txt"));
+    void aListUnderItsFormerNameAcceptsNothingAndGetsANote() throws IOException {
+        Path regressions = Files.createDirectory(out.resolve("regressions"));
+        Files.copy(ACCEPTED.resolve("accepted-failures.txt"), regressions.resolve("known-flaky.txt"));
 
-        AcceptedFailures accepted = AcceptedFailures.read(AcceptedFailures.fileIn(out), false);
+        CliRun run = CliRun.bundled("fuzz", "pingpong", "--bug", "pong-eager", "--seed", "1", "--executions", "10",
+                "--no-minimize", "--regressions", regressions.toString(), "--out", out.resolve("runs").toString());
+
+        assertEquals(ExitCode.VIOLATION, run.exit(), run::toString);
+        assertTrue(run.err().contains("rename it to accepted-failures.txt"), run::toString);
+    }
+
+    @Test
+    void theFormatOfAListOfKnownFlakyTestsIsRead() {
+        AcceptedFailures accepted = AcceptedFailures.read(ACCEPTED.resolve("known-flaky.txt"), false);
 
         assertEquals(Set.of("AssertionFailedError at Hasty.doesNotWait+2"), accepted.signatures("Hasty#doesNotWait"));
         assertEquals("test:Hasty#doesNotWait", accepted.schedules().getFirst().header().target());
