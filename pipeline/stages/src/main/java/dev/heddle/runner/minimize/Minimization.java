@@ -49,13 +49,20 @@ public record Minimization(RunContext context, Recordings recordings, RunFiles f
      */
     public record Terms(FreshExecutions fresh, MinimizerOptions options) {}
 
-    /** The result of a minimization that was not interrupted. */
+    /** The result of a minimization that need not be repeated. */
     public record Finished(Schedule shortest, MinimizerSummary.Effort effort) {
 
-        /** Returns empty if the minimization was refused or interrupted, or its result does not replay. */
+        /** Returns empty if the minimization was refused or cut short, or if a replay would not give its result. */
         public static Optional<Finished> of(MinimizedFailure result) {
             Minimized minimized = result.minimized();
-            if (minimized == null || !result.replayable() || minimized.ending() == Minimized.Ending.STOPPED) {
+            if (minimized == null || !result.replayable()) {
+                return Optional.empty();
+            }
+            if (minimized.ending() == Minimized.Ending.STOPPED || minimized.ending() == Minimized.Ending.TIME) {
+                return Optional.empty();
+            }
+            if (!minimized.others().isEmpty()) {
+                // Only the minimizer finds these violations again.
                 return Optional.empty();
             }
             return Optional.of(new Finished(recorded(minimized.execution()), MinimizerSummary.Effort.of(minimized)));

@@ -170,9 +170,14 @@ public final class CheckpointFiles implements AutoCloseable {
 
     private void readMinimized(String name) {
         Path file = directory.resolve(name);
-        if (Files.exists(file)) {
+        if (!Files.exists(file)) {
+            return;
+        }
+        try {
             StoredMinimization stored = read(file, StoredMinimization.class);
             minimized.put(name, new Minimization.Finished(parse(stored.shortest, file), stored.effort));
+        } catch (UsageException damaged) {
+            // The file only saves time: the failure is minimized again.
         }
     }
 
@@ -211,6 +216,10 @@ public final class CheckpointFiles implements AutoCloseable {
 
     void writeMinimized(FailingExecution failing, Minimization.Finished finished) throws IOException {
         String name = minimizedName(failing);
+        if (!minimized.containsKey(name)) {
+            // A damaged file may have lost the signature that allows replacing it.
+            Files.deleteIfExists(directory.resolve(name));
+        }
         write(name, new StoredMinimization(ScheduleFormat.write(finished.shortest()), finished.effort()));
         minimized.put(name, finished);
     }

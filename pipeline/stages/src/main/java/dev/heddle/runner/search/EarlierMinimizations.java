@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds the finished minimizations among a run's results. Checkpoints before version 3 do not have them. */
 final class EarlierMinimizations {
@@ -28,6 +29,10 @@ final class EarlierMinimizations {
     private EarlierMinimizations() {}
 
     static List<Pair> in(Path run) throws IOException {
+        if (hasOtherViolations(run)) {
+            // Only the minimizer finds these again, and their files do not say which failure led to them.
+            return List.of();
+        }
         List<Integer> finished = new ArrayList<>();
         for (int i = 0; Files.exists(file(run, "found", i, ".schedule")); i++) {
             // The schedule is saved while it shrinks, but the trace only at the end.
@@ -49,6 +54,12 @@ final class EarlierMinimizations {
             }
         }
         return pairs;
+    }
+
+    private static boolean hasOtherViolations(Path run) throws IOException {
+        try (Stream<Path> files = Files.list(run)) {
+            return files.anyMatch(file -> file.getFileName().toString().matches("other(-[0-9]+)?\\.schedule"));
+        }
     }
 
     private static Schedule read(Path file) {
