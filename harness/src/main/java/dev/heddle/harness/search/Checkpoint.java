@@ -28,4 +28,11 @@ public record Checkpoint(Frontier frontier, Frontier begun, Tally tally, Tally f
     public Checkpoint inherited(long nextExecution) {
         return new Checkpoint(Frontier.START, Frontier.START, tally.inherited(), first.inherited(), nextExecution);
     }
+
+    /** Returns this checkpoint with at least the given number of executions. Its other counts stay as they are. */
+    public Checkpoint withAtLeast(long executions) {
+        Tally raised = tally.plus(new Tally(Math.max(0, executions - tally.executions()), 0, 0, 0,
+                SearchStatistics.NONE, 0));
+        return new Checkpoint(frontier, begun, raised, first, inheritedBelow);
+    }
 }

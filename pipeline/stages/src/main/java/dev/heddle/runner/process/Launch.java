@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,6 +20,11 @@ public final class Launch {
     private static final String REPLAY = "heddle.replay";
     /** The property that holds the directory against which the replay command resolves a relative path. */
     private static final String MODULE = "heddle.module";
+    /** Matches the jars of this release and of earlier ones. A user's jar may have a name that begins like them. */
+    private static final Pattern HEDDLE_JAR = Pattern.compile("heddle(-(akka|akka-aspects|api|api-akka|api-pekko"
+            + "|aspects|cli|common|containers|documents|existing-tests|gradle-plugin|harness|http|init|invariants|jdbc"
+            + "|join|junit|jvm|kafka|load|maven-plugin|minimizer|pekko|pekko-aspects|postgres|raft-invariants"
+            + "|raft-target|report|requests|resolver|runner|scala|system|trials))?(-[0-9]+\\.[0-9].*)?\\.jar");
 
     private Launch() {}
 
@@ -69,7 +75,7 @@ public final class Launch {
 
     /** Returns true for the name of one of Heddle's own jars, with or without a version. */
     public static boolean isHeddleJar(String name) {
-        return name.matches("heddle(-.*)?\\.jar");
+        return HEDDLE_JAR.matcher(name).matches();
     }
 
     private static String program() {

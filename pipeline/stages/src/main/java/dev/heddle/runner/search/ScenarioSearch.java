@@ -4,8 +4,10 @@ import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
+import dev.heddle.harness.search.BatchFailure;
 import dev.heddle.harness.search.Checkpoint;
 import dev.heddle.harness.search.ExecutionProfiler;
+import dev.heddle.harness.search.FailingExecution;
 import dev.heddle.harness.search.Search;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.SearchResult;
@@ -96,7 +98,7 @@ public final class ScenarioSearch {
         if (evidence.apply(Tally.NONE).restsOnComparisons()) {
             search.continuingAfterViolations();
         }
-        earlier.ifPresent(contents -> resume(search, contents));
+        earlier.ifPresent(contents -> resume(search, options, contents));
         context.control().onStop(search::stop);
         ProgressLine line =
                 new ProgressLine(search.budget(), options.executions() / distribution.shard().of(), missing);
@@ -137,17 +139,30 @@ public final class ScenarioSearch {
         }
     }
 
-    private void resume(Search search, CheckpointFiles.Contents earlier) {
+    private void resume(Search search, SearchOptions options, CheckpointFiles.Contents earlier) {
         Checkpoint checkpoint = earlier.progress().checkpoint();
         String note = "resuming the search after " + Quantity.ofTime(checkpoint.tally().nanos());
         if (earlier.isUpgraded()) {
             Shard shard = distribution.shard();
+            if (!options.keepGoing()) {
+                checkpoint = checkpoint.withAtLeast(executionsUpToEnd(earlier.failures(), shard));
+            }
             checkpoint = checkpoint.inherited(shard.number() - 1 + checkpoint.tally().executions() * shard.of());
             note += " with another release of Heddle; it keeps its failures and executions, but not its trials";
         }
         search.resumingAt(checkpoint, earlier.failures());
         growth.resume(earlier.code(), earlier.progress().growth());
         context.listener().note(note);
+    }
+
+    /**
+     * Returns the number of a shard's random executions up to the one that has ended its search, or else 0. The last of
+     * them are beyond the checkpoint's frontier, and only the release that ran them would run them again.
+     */
+    private static long executionsUpToEnd(List<BatchFailure> failures, Shard shard) {
+        return failures.stream().map(BatchFailure::failing)
+                .filter(failing -> failing.standing() == FailingExecution.Standing.FATAL && failing.trial().isEmpty())
+                .mapToLong(failing -> failing.execution() / shard.of() + 1).min().orElse(0);
     }
 
     private void adviseResuming(Path directory) {

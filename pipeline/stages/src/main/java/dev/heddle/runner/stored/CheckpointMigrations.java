@@ -19,12 +19,13 @@ final class CheckpointMigrations {
 
     private CheckpointMigrations() {}
 
-    /** In version 2, a known defect no longer excuses every violation that follows it. */
+    /** In version 2, a pass needs the same evidence as in version 13 of results. */
     private static void toVersion2(ParsedObject content) {
         for (ParsedObject checkpoint : content.all("progress.checkpoint")) {
             // The first builds that wrote version 1 lacked this member.
             checkpoint.members().putIfAbsent("begun", Map.of("numbers", Map.of()));
             ParsedObject tally = checkpoint.object("tally");
+            Outdated.reviewTally(tally);
             tally.all("statistics.remarks").stream().filter(one -> "KNOWN_DEFECT".equals(one.members().get("topic")))
                     .forEach(remark -> Outdated.addToTally(tally, Outdated.excusedBy(remark.string("text"))));
         }

@@ -117,23 +117,11 @@ final class ResultMigrations {
     /** Version 13 counts the commands without a reply, and passes nothing that has only been a warning before. */
     private static void toVersion13(ParsedObject result) {
         for (ParsedObject tally : result.all(TALLY)) {
-            // Without any reply, all commands count as one-way.
-            if (tally.number("replies") > 0) {
-                Outdated.addToTally(tally, "did not count the commands that got no reply");
-            }
+            Outdated.reviewTally(tally);
             result.all("search.warnings.problem.defect")
                     .forEach(defect -> Outdated.addToTally(tally, Outdated.excusedBy(defect.string("id"))));
         }
-        Stream.of(STATISTICS + ".coverage", "suite.caveats").flatMap(path -> result.all(path).stream())
-                .forEach(ResultMigrations::withdrawListedRaces);
-    }
-
-    /** A remark on a race now means that the user has accepted it. */
-    private static void withdrawListedRaces(ParsedObject withRemarks) {
-        List<ParsedObject> races =
-                withRemarks.all("remarks").stream().filter(remark -> remark.string("topic").equals("RACE")).toList();
-        withRemarks.removeIf("remarks", races::contains);
-        races.forEach(race -> Outdated.add(withRemarks, "only listed the data race on " + race.string("text")));
+        result.all("suite.caveats").forEach(Outdated::reviewRemarks);
     }
 
     private static Stream<ParsedObject> minimizedVariants(ParsedObject result) {

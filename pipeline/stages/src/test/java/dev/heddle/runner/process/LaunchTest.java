@@ -18,4 +18,14 @@ class LaunchTest {
         }
         assertEquals(Launch.commandLine(arguments), Launch.replayCommand("a b.schedule", arguments));
     }
+
+    @Test
+    void onlyTheNamesOfHeddlesArtifactsAreItsJars() {
+        List<String> own = List.of("heddle.jar", "heddle-0.1.0.jar", "heddle-api-akka.jar", "heddle-kafka.jar",
+                "heddle-existing-tests-0.2.0-SNAPSHOT.jar");
+        List<String> others = List.of("heddle-tests.jar", "heddle-tests-1.0.jar", "heddle-api-tests.jar", "shop.jar");
+
+        assertEquals(own, own.stream().filter(Launch::isHeddleJar).toList());
+        assertEquals(List.of(), others.stream().filter(Launch::isHeddleJar).toList());
+    }
 }

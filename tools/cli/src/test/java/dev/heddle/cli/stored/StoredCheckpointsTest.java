@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code --resume} goes on from the checkpoints of other builds. Each failed search has had ten executions. */
@@ -125,6 +126,71 @@ class StoredCheckpointsTest {
         assertEquals(ExitCode.INCONCLUSIVE, again.exit(), again::toString);
         assertEquals(ExitCode.OK, longer.exit(), longer::toString);
         assertEquals(7L, longer.json().get("executions"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "remarks":[{ | "remarks":[{"topic":"RACE","subject":"","text":"Ping.n"},{  | listed the data race on Ping.n
+            "remarks":[{ | "remarks":[{"topic":"STUCK","subject":"","text":"Ping:7"},{ | the blocked handler Ping:7
+            "replies":0  | "replies":1                                                 | commands that got no reply
+            """)
+    void aSearchThatLacksEvidenceGoesOnButCannotPass(String text, String replacement, String reason)
+            throws IOException {
+        StoredFiles.copy("checkpoint-1/passed", run);
+        replaceInAll("search", text, replacement);
+
+        CliRun resumed = resume("--executions 7");
+
+        assertEquals(ExitCode.INCONCLUSIVE, resumed.exit(), resumed::toString);
+        assertTrue(resumed.err().replaceAll("\\s+", " ").contains(reason), resumed::toString);
+        assertEquals(7L, resumed.json().get("executions"));
+    }
+
+    @Test
+    void aJarOfTheUserIsComparedEvenIfItsNameBeginsWithHeddle() throws IOException {
+        StoredFiles.copy("checkpoint-1/passed", run);
+        replaceInAll("search", "jars\":\"heddle.jar", "jars\":\"heddle.jar, heddle-tests.jar");
+
+        CliRun resumed = resume("--executions 7");
+
+        assertEquals(ExitCode.USAGE, resumed.exit(), resumed::toString);
+        assertTrue(resumed.err().contains("heddle-tests.jar"), resumed::toString);
+    }
+
+    @Test
+    void aSearchThatHasEndedAtItsFailureKeepsItsCount() throws IOException {
+        String options = "--bug pong-eager --seed 1 --no-minimize --executions 10";
+        CliRun first = resume(options);
+        replaceInAll("search", "the checksum of Heddle\":\"", "the checksum of Heddle\":\"0");
+
+        CliRun upgraded = resume(options);
+        CliRun again = resume(options);
+
+        assertTrue(upgraded.err().contains("with another release of Heddle"), upgraded::toString);
+        assertEquals(object(first, "found"), object(upgraded, "found"));
+        assertEquals(first.json().get("executions"), upgraded.json().get("executions"));
+        assertEquals(first.json().get("executions"), again.json().get("executions"));
+    }
+
+    @Test
+    void aDamagedMinimizationIsRepeatedOnce() throws IOException {
+        StoredFiles.copy("checkpoint-3/failed", run);
+        replaceInAll("minimized-", "{\"heddleCheckpoint\"", "damage");
+
+        CliRun first = resume(FAILING + 10);
+
+        assertEquals(ExitCode.VIOLATION, first.exit(), first::toString);
+        assertEquals(object(first, "minimized"), object(resume(FAILING + 11), "minimized"));
+    }
+
+    @Test
+    void anEarlierMinimizationThatFoundOtherViolationsIsRepeated() throws IOException {
+        StoredFiles.copy("checkpoint-1/failed", run);
+        Files.copy(run.resolve("found.schedule"), run.resolve("other.schedule"));
+
+        Map<?, ?> minimized = object(resume(FAILING + 10), "minimized");
+
+        assertTrue((Long) minimized.get("replays") > 0, minimized::toString);
     }
 
     @Test
