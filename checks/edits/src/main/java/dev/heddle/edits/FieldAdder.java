@@ -8,6 +8,7 @@ import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,7 +37,7 @@ final class FieldAdder extends SourceEditor {
             TypeElement type = (TypeElement) element();
             // The compiler turns the components into the record's first members.
             List<? extends Tree> components = tree.getMembers().stream()
-                    .filter(member -> member.getKind() == Tree.Kind.VARIABLE)
+                    .filter(VariableTree.class::isInstance)
                     .limit(type.getRecordComponents().size()).toList();
             addToList(components, type, original().indexOf(')', start(tree)), DECLARATION);
         }
