@@ -2,6 +2,7 @@ package dev.heddle.edits;
 
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import java.util.List;
 
@@ -22,7 +23,7 @@ final class LineMover extends SourceEditor {
     public Void visitClass(ClassTree tree, Void unused) {
         super.visitClass(tree, null);
         List<? extends Tree> methods = tree.getMembers().stream()
-                .filter(member -> member.getKind() == Tree.Kind.METHOD && isWritten(member)).toList();
+                .filter(member -> member instanceof MethodTree && isWritten(member)).toList();
         List<String> texts = methods.stream().map(method -> take(start(method), end(method))).toList().reversed();
         for (int i = 0; i < methods.size(); i++) {
             replace(start(methods.get(i)), end(methods.get(i)), texts.get(i));

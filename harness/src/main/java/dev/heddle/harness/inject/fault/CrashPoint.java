@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param losesPower see {@link Crash#losesPower}
  */
 public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) implements HandoverFault {
-    private static final Pattern REST = Pattern.compile("(.*?) during (.*) after (write|sync) ([^ ]*)", Pattern.DOTALL);
+    private static final Pattern REST =
+            Pattern.compile("([^ ]*) during (.*) after (write|sync) ([^ ]*)", Pattern.DOTALL);
     /** The upper bound for the randomly chosen operation count. */
     private static final int MAX_COUNT = 4;
     private static final int MAX_COUNT_OF_FILES = 100;
