@@ -328,7 +328,7 @@ public final class Preemptions {
         List<Planned> here = plannedAt.getOrDefault(location, List.of());
         for (int i = here.size() - 1; i >= 0; i--) {
             Planned next = here.get(i);
-            if (!next.event.owner().equals(owner.name())) {
+            if (!next.event.appliesTo(owner.name())) {
                 continue;
             }
             next.occurrencesLeft--;

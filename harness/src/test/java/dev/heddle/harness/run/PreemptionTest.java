@@ -59,6 +59,13 @@ class PreemptionTest {
     }
 
     @Test
+    void aPreemptionMayBeForAnyOwnerOnANode() {
+        String events = LOST_UPDATE.replace("preempt n1 at", "preempt n1/* at");
+
+        assertInstanceOf(Outcome.Violated.class, replay(events, TARGET.invariants()));
+    }
+
+    @Test
     void othersRunWhileAHandlerIsPreempted() {
         assertInstanceOf(Outcome.Violated.class, replay(LOST_UPDATE, TARGET.invariants()));
         assertEquals("""

@@ -96,8 +96,8 @@ abstract sealed class Follower implements Strategy permits StepFollower, TimedFo
     final Action perform(Action action, World world) {
         NumberedEvent event = events.get(next++);
         entries.add(new Entry(event, Fate.HAPPENED, null));
-        if (At.plain(event.event()) instanceof Preempt) {
-            observer.begin(event.number(), world);
+        if (At.plain(event.event()) instanceof Preempt preempt) {
+            observer.begin(event.number(), preempt, world);
         }
         last = action;
         return action;
@@ -140,7 +140,9 @@ abstract sealed class Follower implements Strategy permits StepFollower, TimedFo
             Event actual = recorded.next();
             boolean lacksFault = At.plain(planned) instanceof HandoverFault
                     && !(At.plain(actual) instanceof HandoverFault);
-            if (actual instanceof At at) {
+            if (actual instanceof At at && at.event() instanceof Preempt) {
+                actual = at.with(observer.asHappened(entry.event.number()));
+            } else if (actual instanceof At at) {
                 actual = new At(at.nanos(), lacksFault ? At.plain(planned) : at.event(), At.pointOf(planned));
             }
             if (!lacksFault) {

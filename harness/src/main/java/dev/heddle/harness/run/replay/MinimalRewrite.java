@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.replay;
 
+import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Schedule;
@@ -26,7 +27,7 @@ public record MinimalRewrite(Replayer replayer, Schedule saved) {
         Optional<Variant> rewritten = switch (conclusion) {
             case RECORDED_VIOLATION -> Optional.of(search.best().orElseThrow().executed()).filter(this::hasSavedEnd)
                     .filter(this::fails)
-                    .map(failing -> smallest(failing, this::fails));
+                    .map(failing -> smallest(endingAtViolation(failing), this::fails));
             case PASSED -> search.followed().filter(followed -> followed.lost().isEmpty())
                     .flatMap(followed -> ofPass(followed.attempted()));
             default -> Optional.empty();
@@ -37,6 +38,18 @@ public record MinimalRewrite(Replayer replayer, Schedule saved) {
     /** Returns false for a probe, which has only some of the events. */
     private boolean hasSavedEnd(Variant variant) {
         return !saved.header().timing().simulated() || variant.events().getLast().number() == saved.events().size();
+    }
+
+    /** Removes the overtime from a variant that has just been replayed. */
+    private Variant endingAtViolation(Variant failing) {
+        List<NumberedEvent> events = new ArrayList<>(failing.events());
+        if (!(At.plain(events.getLast().event()) instanceof End)) {
+            return failing;
+        }
+        events.add(events.removeLast().with(replayer.coordinator().events().getLast()));
+        Variant shorter = failing.with(events);
+        boolean hasEnd = At.plain(events.getLast().event()) instanceof End;
+        return hasEnd && isInOrder(shorter) && fails(shorter) ? shorter : failing;
     }
 
     /** Keeps the events that the fixed code no longer has, because the schedule needs them if the bug returns. */

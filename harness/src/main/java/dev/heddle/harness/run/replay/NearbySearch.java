@@ -11,9 +11,7 @@ import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.call.CallLog;
 import java.util.List;
 import java.util.Optional;
-import java.util.PrimitiveIterator;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * The search near a saved schedule whose code may have changed. Its executions have the schedule's commands and faults
@@ -29,8 +27,6 @@ public final class NearbySearch {
     private static final long MAX_STEPS = 5_000_000;
     /** The seed decides which actors and links are slow, so most variants keep it. */
     private static final double OTHER_SEED_PROBABILITY = 1.0 / 3;
-    /** The probability of passing over the operation that is the most similar to a preemption's. */
-    private static final double OTHER_SITE_PROBABILITY = 0.4;
 
     /**
      * The result of a search.
@@ -141,12 +137,10 @@ public final class NearbySearch {
 
     private void runVariant(List<NumberedEvent> commands, int number) {
         boolean hasPreemptions = saved.events().stream().map(At::plain).anyMatch(Preempt.class::isInstance);
-        // Half of the variants try one operation after the other for the first preemption, and keep all else.
+        // Half of the variants try one other operation for one preemption, and keep all else.
         boolean keepsTiming = number == 0 || (hasPreemptions && number % 2 == 0);
-        PrimitiveIterator.OfInt ranks = keepsTiming
-                ? IntStream.concat(IntStream.of(number / 2), IntStream.generate(() -> 0)).iterator()
-                : IntStream.generate(this::randomRank).iterator();
-        List<NumberedEvent> events = sites.vary(commands, ranks::nextInt);
+        List<NumberedEvent> events =
+                keepsTiming ? sites.alternative(commands, number / 2) : sites.random(commands, rng);
         if (isTimed() && !keepsTiming) {
             // The recorded commands may have waited for the start too.
             double share = rng.chance(0.5) ? 1 : rng.nextDouble();
@@ -157,14 +151,6 @@ public final class NearbySearch {
                 ? rng.nextLong()
                 : saved.header().seed();
         runAtCalls(new Variant(seed, events), FollowerStyle.ofVariant(number, rng));
-    }
-
-    private int randomRank() {
-        int rank = 0;
-        while (rng.chance(OTHER_SITE_PROBABILITY)) {
-            rank++;
-        }
-        return rank;
     }
 
     /** Runs a variant, and runs it again if a fault has to move to the call that it names. */

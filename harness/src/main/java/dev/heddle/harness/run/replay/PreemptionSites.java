@@ -7,6 +7,7 @@ import dev.heddle.harness.schedule.event.CodePoint;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.schedule.event.Run;
 import dev.heddle.harness.schedule.event.TaskKind;
+import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.SimulatedTime;
@@ -16,17 +17,24 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.IntSupplier;
+import java.util.TreeMap;
+import java.util.function.IntBinaryOperator;
+import java.util.stream.IntStream;
 
 /** The operations that a schedule's preemptions may mean in today's code, as seen in the executions so far. */
 final class PreemptionSites {
     /** The number by which an operation's occurrence on its line may have grown. */
     private static final int FURTHER_OCCURRENCES = 3;
+    private static final double NEXT_RANK_PROBABILITY = 0.5;
+    private static final double LESS_SIMILAR_PROBABILITY = 0.2;
 
     private final Schedule schedule;
     /** The operations that have followed each preemption, by the number of its event. */
-    private final Map<Integer, Map<Place, CodePoint>> sites = new HashMap<>();
+    private final Map<Integer, Map<Place, CodePoint>> sites = new TreeMap<>();
+
+    private record Alternative(int event, int rank, boolean isTie) {}
 
     private record Place(String owner, String location, int occurrence) {}
 
@@ -36,30 +44,57 @@ final class PreemptionSites {
 
     /** The observer of one execution. */
     final class Observer {
-        /** The occurrences since each preemption was planned. */
-        private final Map<Integer, Map<List<String>, Integer>> counts = new LinkedHashMap<>();
+        private final Map<Integer, Planned> planned = new LinkedHashMap<>();
 
         /** Begins to collect the operations that follow the preemption with the given number. */
-        void begin(int number, World world) {
-            counts.put(number, new HashMap<>());
-            world.preemptions().observe(operation -> counts
-                    .forEach((planned, seen) -> collect(planned, seen, operation, world.preemptions())));
+        void begin(int number, Preempt preempt, World world) {
+            planned.put(number, new Planned(preempt));
+            world.preemptions().observe(operation -> planned
+                    .forEach((own, state) -> collect(own, state, operation, world.preemptions())));
         }
 
-        private void collect(
-                int number, Map<List<String>, Integer> seen, Preemptions.Reached operation, Preemptions preemptions) {
+        /** Returns a preemption with the name of the actor or thread that it has hit, if it has hit any. */
+        Preempt asHappened(int number) {
+            return Objects.requireNonNull(planned.get(number)).asHappened;
+        }
+
+        private void collect(int number, Planned state, Preemptions.Reached operation, Preemptions preemptions) {
             Preempt recorded = recorded(number);
             String owner = operation.owner().name();
             if (!Event.nodeOf(owner).equals(Event.nodeOf(recorded.owner()))) {
                 return;
             }
-            String location = operation.site().location();
-            int occurrence = seen.merge(List.of(owner, location), 1, Integer::sum);
-            if (occurrence <= FURTHER_OCCURRENCES
-                    || Math.abs(occurrence - recorded.occurrence()) <= FURTHER_OCCURRENCES) {
+            Place place = state.count(owner, operation.site().location());
+            if (place.occurrence <= FURTHER_OCCURRENCES
+                    || Math.abs(place.occurrence - recorded.occurrence()) <= FURTHER_OCCURRENCES) {
                 sites.computeIfAbsent(number, first -> new LinkedHashMap<>())
-                        .computeIfAbsent(new Place(owner, location, occurrence), _ -> preemptions.pointOf(operation));
+                        .computeIfAbsent(place, _ -> preemptions.pointOf(operation));
             }
+        }
+    }
+
+    /** A preemption of the running execution, with the operations since it was planned. */
+    private static final class Planned {
+        final Preempt event;
+        final Map<List<String>, Integer> counts = new HashMap<>();
+        int occurrences;
+        Preempt asHappened;
+
+        Planned(Preempt event) {
+            this.event = event;
+            asHappened = event;
+        }
+
+        Place count(String owner, String location) {
+            Place place = new Place(owner, location, counts.merge(List.of(owner, location), 1, Integer::sum));
+            if (event.appliesTo(owner) && event.location().equals(location)) {
+                occurrences++;
+                if (occurrences == event.occurrence()) {
+                    asHappened =
+                            new Preempt(owner, location, place.occurrence, event.steps(), event.nanos(), event.point());
+                }
+            }
+            return place;
         }
     }
 
@@ -73,15 +108,47 @@ final class PreemptionSites {
 
     /** Moves each preemption to an operation with its recorded access, in its method or else in its file. */
     List<NumberedEvent> follow(List<NumberedEvent> events) {
-        return move(events, () -> 0, true);
+        return move(events, (_, _) -> 0, true);
     }
 
-    /** @param ranks returns, for each preemption in turn, the number of more similar operations to pass over */
-    List<NumberedEvent> vary(List<NumberedEvent> events, IntSupplier ranks) {
-        return move(events, ranks, false);
+    /**
+     * Moves one preemption to another operation, and the others to their most similar ones. The first alternatives are
+     * the operations that only their lines tell apart.
+     *
+     * @param number 0 for no alternative
+     */
+    List<NumberedEvent> alternative(List<NumberedEvent> events, int number) {
+        List<Alternative> all = new ArrayList<>();
+        for (int event : sites.keySet()) {
+            List<Preempt> ranked = candidates(event, 0);
+            int ties = ties(recorded(event), ranked);
+            IntStream.range(1, ranked.size()).forEach(rank -> all.add(new Alternative(event, rank, rank < ties)));
+        }
+        all.sort(Comparator.comparing((Alternative one) -> !one.isTie).thenComparingInt(Alternative::rank));
+        Optional<Alternative> chosen = number == 0 ? Optional.empty() : all.stream().skip(number - 1L).findFirst();
+        return move(events, (event, _) -> chosen.filter(one -> one.event == event).map(Alternative::rank).orElse(0),
+                false);
     }
 
-    private List<NumberedEvent> move(List<NumberedEvent> events, IntSupplier ranks, boolean onlyIfNamed) {
+    /** Moves each preemption to a random operation, which is usually one of the most similar. */
+    List<NumberedEvent> random(List<NumberedEvent> events, Rng rng) {
+        return move(events, (_, ties) -> {
+            int rank = 0;
+            while (rng.chance(NEXT_RANK_PROBABILITY)) {
+                rank++;
+            }
+            return rng.chance(LESS_SIMILAR_PROBABILITY) ? rank : rank % ties;
+        }, false);
+    }
+
+    /** Returns the number of leading candidates that differ from the first only in their lines. */
+    private static int ties(Preempt recorded, List<Preempt> ranked) {
+        Comparator<Preempt> order = bySimilarity(recorded);
+        return (int) ranked.stream().takeWhile(other -> order.compare(ranked.getFirst(), other) == 0).count();
+    }
+
+    /** @param ranks returns the index of a candidate, given the number of an event and that of its {@link #ties} */
+    private List<NumberedEvent> move(List<NumberedEvent> events, IntBinaryOperator ranks, boolean onlyIfNamed) {
         List<NumberedEvent> moved = new ArrayList<>();
         // Lines tend to move together, so each preemption tells where to look for the next in its file.
         Map<String, Integer> offsets = new HashMap<>();
@@ -95,7 +162,8 @@ final class PreemptionSites {
             String file = fileOf(recorded.location());
             List<Preempt> ranked = candidates(event.number(), offsets.getOrDefault(file, 0)).stream()
                     .filter(candidate -> !onlyIfNamed || isNamedBy(recorded, candidate)).toList();
-            Preempt chosen = ranked.isEmpty() ? recorded : ranked.get(ranks.getAsInt() % ranked.size());
+            Preempt chosen = ranked.isEmpty() ? recorded
+                    : ranked.get(ranks.applyAsInt(event.number(), ties(recorded, ranked)) % ranked.size());
             offsets.put(file, lineOf(chosen.location()) - lineOf(recorded.location()));
             replacements.put(List.of(recorded.owner(), recorded.location()), chosen);
             moved.add(event.with(event.event() instanceof At at ? at.with(chosen) : chosen));
@@ -117,15 +185,23 @@ final class PreemptionSites {
     private List<Preempt> candidates(int number, int lineOffset) {
         Preempt recorded = recorded(number);
         int line = lineOf(recorded.location()) + lineOffset;
-        return sites.getOrDefault(number, Map.of()).entrySet().stream()
-                .map(site -> movedTo(recorded, site.getKey(), site.getValue()))
-                .sorted(Comparator.comparing((Preempt candidate) -> !isNear(recorded, candidate))
-                        .thenComparing(candidate -> !recorded.point().allowsAccessOf(candidate.point()))
-                        .thenComparing(candidate -> !recorded.owner().equals(candidate.owner()))
-                        .thenComparing(candidate -> !recorded.point().allowsMethodOf(candidate.point()))
-                        .thenComparing(candidate -> recorded.occurrence() != candidate.occurrence())
+        List<Preempt> all = sites.getOrDefault(number, Map.of()).entrySet().stream()
+                .map(site -> movedTo(recorded, site.getKey(), site.getValue())).sorted(bySimilarity(recorded)
                         .thenComparingInt(candidate -> Math.abs(lineOf(candidate.location()) - line)))
                 .toList();
+        // All threads of a pool pass the same operations, and would crowd out the other lines.
+        Map<Place, Preempt> firstOwners = new LinkedHashMap<>();
+        all.forEach(one -> firstOwners.putIfAbsent(new Place("", one.location(), one.occurrence()), one));
+        return List.copyOf(firstOwners.values());
+    }
+
+    private static Comparator<Preempt> bySimilarity(Preempt recorded) {
+        // Code may move to another class, so its access counts for more than its place.
+        return Comparator.comparing((Preempt candidate) -> !recorded.point().allowsAccessOf(candidate.point()))
+                .thenComparing(candidate -> !isNear(recorded, candidate))
+                .thenComparing(candidate -> !recorded.point().allowsMethodOf(candidate.point()))
+                .thenComparing(candidate -> !recorded.owner().equals(candidate.owner()))
+                .thenComparing(candidate -> recorded.occurrence() != candidate.occurrence());
     }
 
     private Preempt movedTo(Preempt recorded, Place place, CodePoint point) {

@@ -21,6 +21,8 @@ final class TimeVariation {
     private static final long LONGEST_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
     /** The share by which a long gap between two events may change. It keeps each fault about as long as it was. */
     private static final double GAP_SHARE = 0.1;
+    private static final double ANY_OWNER_PROBABILITY = 0.7;
+    private static final double LONGEST_PROBABILITY = 0.7;
 
     private TimeVariation() {}
 
@@ -62,10 +64,12 @@ final class TimeVariation {
         return most * (2 * rng.nextDouble() - 1);
     }
 
-    /** Plans a preemption earlier, as its step may now come sooner, and lets it last longer. */
+    /** Plans a preemption earlier, as its step may now come sooner, lets it last longer, and lets it hit any thread. */
     private static At varied(Preempt preempt, long nanos, long earliestNanos, Rng rng) {
         long leadNanos = rng.pick(List.of(0L, 2 * SimulatedTime.STALL_NANOS, nanos, nanos));
-        Preempt longer = rng.chance(0.5) ? preempt.lasting(SimulatedTime.STALL_NANOS) : preempt;
+        // The timing decides which thread of a pool gets a task.
+        Preempt owned = rng.chance(ANY_OWNER_PROBABILITY) ? preempt.ofAnyOwner() : preempt;
+        Preempt longer = rng.chance(LONGEST_PROBABILITY) ? owned.lasting(SimulatedTime.STALL_NANOS) : owned;
         return new At(Math.max(earliestNanos, nanos - leadNanos), rng.chance(0.5) ? longer.withSteps(0) : longer);
     }
 

@@ -8,13 +8,14 @@ import java.util.regex.Pattern;
  * A description of an operation without its line number. It lets a replay find a preemption whose line has moved.
  *
  * @param method a name such as {@code Cache.put}, or an empty string if it is unknown
- * @param access words such as {@code write entries}, or an empty string if there is no variable or it is unknown
+ * @param access words such as {@code write entries}, or {@code sync} for an operation without a variable, such as a send or
+ *     entering a monitor; an empty string if it is unknown
  */
 public record CodePoint(String method, String access) {
     public static final CodePoint UNKNOWN = new CodePoint("", "");
 
     private static final Pattern WORDS =
-            Pattern.compile("(?: in (?<method>\\S+))?(?: before (?<access>(?:read|write) \\S+))?");
+            Pattern.compile("(?: in (?<method>\\S+))?(?: before (?<access>(?:read|write) \\S+|sync))?");
 
     /** @param variable the qualified name of a field or a class, or an empty string */
     public static CodePoint of(String method, String variable, boolean writes) {
@@ -23,7 +24,7 @@ public record CodePoint(String method, String access) {
                 ? "array"
                 : variable.replaceFirst("\\$\\$.*", "").replaceFirst(".*[./]", "").replaceFirst("[^\\w\\p{L}].*", "");
         String verb = writes ? "write " : "read ";
-        return new CodePoint(method, name.isEmpty() ? "" : verb + name);
+        return new CodePoint(method, name.isEmpty() ? "sync" : verb + name);
     }
 
     CodePoint withoutAccess() {

@@ -25,6 +25,7 @@ public record Preempt(String owner, String location, int occurrence, int steps, 
         implements Event.External, Action {
     public static final Verb VERB = new Verb("preempt n1/cache at Cache.java:41", Preempt::read);
 
+    private static final String ANY_OWNER = "/*";
     private static final Pattern WORDS = Pattern.compile("(?<place>\\S+ at \\S+(?: #\\S*)?)"
             + "(?: for (?<steps>\\S+) steps?)?(?: lasting (?<length>\\S+))?(?<point>.*)");
 
@@ -64,6 +65,16 @@ public record Preempt(String owner, String location, int occurrence, int steps, 
 
     public Preempt lasting(long lengthNanos) {
         return new Preempt(owner, location, occurrence, steps, lengthNanos, point);
+    }
+
+    /** Returns this preemption for the first actor or thread of its node that gets there. */
+    public Preempt ofAnyOwner() {
+        return new Preempt(Event.nodeOf(owner) + ANY_OWNER, location, occurrence, steps, nanos, point);
+    }
+
+    /** Returns true if an actor or a thread counts towards this preemption. */
+    public boolean appliesTo(String name) {
+        return owner.equals(name) || (owner.endsWith(ANY_OWNER) && Event.nodeOf(owner).equals(Event.nodeOf(name)));
     }
 
     public Preempt at(CodePoint operation) {

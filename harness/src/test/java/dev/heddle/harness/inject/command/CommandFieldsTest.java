@@ -19,6 +19,8 @@ class CommandFieldsTest {
             "/cart Add[item=Item[sku=1, gift=false], tags=List(\"a\")]",
             "/cart Add[item=Item[sku=2, gift=true], tags=List()]",
             "Place(9,\"x\",true)",
+            "Sit[delay=1000, chair=1]",
+            "Sit[delay=5000, chair=2]",
             "Move[priority=0, to=1]",
             "POST /pay {\"amount\":1,\"note\":\"n\"}",
             "POST /pay {\"amount\":2}",
@@ -30,6 +32,7 @@ class CommandFieldsTest {
             Upload[who="bob", replyTo=client]             | Upload[user="bob", count=2, replyTo=client]
             /cart Add[item=Item[id=7], tags=List("a","b")] | /cart Add[item=Item[sku=7, gift=false], tags=List("a","b")]
             POST /pay {"sum":0}                           | POST /pay {"amount":0}
+            Sit[seat=2, millis=1816]                      | Sit[delay=1816, chair=2]
             Place(3,false)                                | Place(3,"x",false)
             POST /orders {"item":8}                       | POST /orders {"sku": 8, "note": "n"}
             """)

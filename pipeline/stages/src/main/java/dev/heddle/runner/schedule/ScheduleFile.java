@@ -14,6 +14,7 @@ import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.InputText;
 import dev.heddle.harness.support.file.InputTextException;
 import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UnknownCommandException;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,6 +118,12 @@ public record ScheduleFile(String name, Schedule schedule, ScheduleText source) 
             return work.get();
         } catch (Replayer.UnknownNodeException e) {
             throw new UsageException(location(e.event()) + ": " + e.getMessage() + e.hint(), e);
+        } catch (UnknownCommandException e) {
+            String where = IntStream.rangeClosed(1, schedule.events().size())
+                    .filter(event -> At.plain(schedule.events().get(event - 1)) instanceof Command command
+                            && command.text().equals(e.command()))
+                    .mapToObj(this::location).findFirst().orElse(name);
+            throw new UsageException(where + ": " + e.getMessage(), e);
         } catch (IllegalArgumentException | HookError e) {
             throw new UsageException(name + ": " + e.getMessage(), e);
         }

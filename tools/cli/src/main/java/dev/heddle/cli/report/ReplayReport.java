@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public record ReplayReport(String file, CaseResult result) {
     private static final int MAX_SKIPPED_SHOWN = 12;
     private static final String CHANGED_CODE =
-            "  if you have changed the code, --lenient shows whether the violation still occurs";
+            "  if you have changed the code, --as-test shows whether the violation still occurs";
 
     public int exit() {
         return result.status().exit();

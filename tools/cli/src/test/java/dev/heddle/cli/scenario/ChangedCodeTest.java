@@ -74,7 +74,8 @@ class ChangedCodeTest {
     void theBugIsStillFoundAndTheFixPasses() throws IOException {
         replay(ExitCode.VIOLATION, save(outdated), "--as-test");
         replay(ExitCode.VIOLATION, save(outdated), "--no-explanation");
-        replay(ExitCode.USAGE, save(outdated), "--exact");
+        CliRun exact = replay(ExitCode.USAGE, save(outdated), "--exact");
+        assertTrue(exact.err().contains("saved.schedule:12: "), exact::toString);
 
         CliRun run = replay(ExitCode.OK, save(fixed(outdated)), "--as-test");
         assertTrue(run.out().contains("no violation in 30 executions near it"), run::toString);
@@ -94,6 +95,7 @@ class ChangedCodeTest {
 
         replay(ExitCode.VIOLATION, file, "--exact");
         String rewritten = Files.readString(file);
+        assertTrue(rewritten.matches("(?s).*at 0\\.\\d+s end\r\n.*"), rewritten);
         assertEquals(linesWithoutOutdatedParts(commented), linesWithoutOutdatedParts(rewritten));
         replay(ExitCode.VIOLATION, file, "--rewrite");
         assertEquals(rewritten, Files.readString(file));
