@@ -102,6 +102,6 @@ class NearbySearchTest {
         Searched searched = search(new RacyTarget(), "no-lost-update", LOST_UPDATE.replace("java:7", "java:5"));
 
         assertTrue(searched.best.isEventForEvent());
-        assertEquals(Optional.of(LOST_UPDATE), searched.rewritten);
+        assertEquals(Optional.of(LOST_UPDATE.replace("java:7\n", "java:7 before sync\n")), searched.rewritten);
     }
 }
