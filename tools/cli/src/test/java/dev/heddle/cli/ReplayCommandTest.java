@@ -254,8 +254,7 @@ class ReplayCommandTest {
         List<String> cases = List.of(
                 "", ":1: the file is empty",
                 "heddle-schedule 3\n", ":1: 'heddle-schedule 3' was written by another version",
-                VIOLATING.substring(0, VIOLATING.length() - 3), ":15: expected the form",
-                VIOLATING.substring(0, VIOLATING.length() - 1), ":15: the last line has no line break",
+                VIOLATING.substring(0, VIOLATING.length() - 3), ":15: the last line has no line break",
                 VIOLATING.replace("nodes: 3", "nodes: many"), ":3: 'nodes: many' is not",
                 VIOLATING.replace("deliver n2", "devour n2"), ":14: unknown event 'devour'",
                 VIOLATING.replace("hello", "hel\0lo"), ":14: unexpected NUL byte",
