@@ -10,7 +10,8 @@ import java.util.List;
  * @param rules the rules for matching a message, in the order in which they are tried
  * @param patience the most steps that are added before an event, and after the last. In simulated time, an event waits
  *     unless this is 0
- * @param earlyStepProbability the probability of adding a queued step although the next event is possible
+ * @param earlyStepProbability the probability of letting the system run although the next event is possible: for a
+ *     queued step or, in simulated time, until a preemption begins
  * @param passOverProbability the probability of passing over the most likely step to add
  */
 record FollowerStyle(List<Match> rules, int patience, double earlyStepProbability, double passOverProbability) {

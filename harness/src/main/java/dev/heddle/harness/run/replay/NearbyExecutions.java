@@ -113,7 +113,8 @@ final class NearbyExecutions {
     /** Runs events that lack some of the faults. Such an execution matters only if it shows something wrong. */
     void probe(Variant variant, PreemptionSites.Observer observer) {
         NearbyExecution probe =
-                follow(variant, new TimedFollower(variant.events(), observer, FollowerStyle.eventForEvent(true)));
+                follow(variant,
+                        new TimedFollower(variant.events(), observer, FollowerStyle.eventForEvent(true), false));
         count--;
         if (probe.conclusion().compareTo(Conclusion.PASSED) > 0) {
             consider(probe);

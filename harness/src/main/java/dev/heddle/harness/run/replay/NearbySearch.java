@@ -23,6 +23,8 @@ import java.util.function.Predicate;
 public final class NearbySearch {
     /** The number of executions after which no further variant is begun. */
     public static final int EXECUTIONS = 30;
+    /** A race has a window of milliseconds, and its operation must be found as well. */
+    private static final int EXECUTIONS_WITH_PREEMPTIONS = 60;
     /** The number of steps after which no further variant is begun. Only executions under load get that far. */
     private static final long MAX_STEPS = 5_000_000;
     /** The seed decides which actors and links are slow, so most variants keep it. */
@@ -41,6 +43,7 @@ public final class NearbySearch {
     private final NearbyExecutions executions;
     private final PreemptionSites sites;
     private final Rng rng;
+    private final int limit;
     private Optional<NearbyExecution> followed = Optional.empty();
     private long startDelayNanos;
 
@@ -51,6 +54,8 @@ public final class NearbySearch {
         executions = new NearbyExecutions(checker, saved, isAccepted);
         sites = new PreemptionSites(saved);
         rng = new Rng(saved.header().seed());
+        boolean hasPreemptions = saved.events().stream().map(At::plain).anyMatch(Preempt.class::isInstance);
+        limit = hasPreemptions ? EXECUTIONS_WITH_PREEMPTIONS : EXECUTIONS;
     }
 
     /**
@@ -108,7 +113,7 @@ public final class NearbySearch {
     }
 
     private boolean mayGoOn() {
-        return !executions.areDecisive() && executions.count() < EXECUTIONS && executions.steps() < MAX_STEPS;
+        return !executions.areDecisive() && executions.count() < limit && executions.steps() < MAX_STEPS;
     }
 
     private boolean isTimed() {
@@ -136,9 +141,8 @@ public final class NearbySearch {
     }
 
     private void runVariant(List<NumberedEvent> commands, int number) {
-        boolean hasPreemptions = saved.events().stream().map(At::plain).anyMatch(Preempt.class::isInstance);
-        // Half of the variants try one other operation for one preemption, and keep all else.
-        boolean keepsTiming = number == 0 || (hasPreemptions && number % 2 == 0);
+        // Up to half of the variants try one other operation for one preemption, and keep all else.
+        boolean keepsTiming = number == 0 || (number % 2 == 0 && number / 2 <= sites.likelyAlternatives());
         List<NumberedEvent> events =
                 keepsTiming ? sites.alternative(commands, number / 2) : sites.random(commands, rng);
         if (isTimed() && !keepsTiming) {
@@ -150,7 +154,10 @@ public final class NearbySearch {
         long seed = !keepsTiming && number > 2 && rng.chance(OTHER_SEED_PROBABILITY)
                 ? rng.nextLong()
                 : saved.header().seed();
-        runAtCalls(new Variant(seed, events), FollowerStyle.ofVariant(number, rng));
+        runAtCalls(new Variant(seed, events),
+                isTimed() && keepsTiming && number > 0
+                        ? FollowerStyle.eventForEvent(true)
+                        : FollowerStyle.ofVariant(number, rng));
     }
 
     /** Runs a variant, and runs it again if a fault has to move to the call that it names. */
@@ -165,7 +172,8 @@ public final class NearbySearch {
 
     private NearbyExecution runOnce(Variant variant, FollowerStyle style) {
         Follower follower = isTimed()
-                ? new TimedFollower(variant.events(), sites.newObserver(), style)
+                ? new TimedFollower(variant.events(), sites.newObserver(), style,
+                        rng.chance(style.earlyStepProbability()))
                 : new StepFollower(variant.events(), sites.newObserver(), style, rng.fork());
         NearbyExecution execution = executions.follow(variant, follower);
         executions.consider(execution);

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 final class PreemptionSites {
     /** The number by which an operation's occurrence on its line may have grown. */
     private static final int FURTHER_OCCURRENCES = 3;
+    private static final int LESS_SIMILAR_ALTERNATIVES = 5;
     private static final double NEXT_RANK_PROBABILITY = 0.5;
     private static final double LESS_SIMILAR_PROBABILITY = 0.2;
 
@@ -51,6 +52,11 @@ final class PreemptionSites {
             planned.put(number, new Planned(preempt));
             world.preemptions().observe(operation -> planned
                     .forEach((own, state) -> collect(own, state, operation, world.preemptions())));
+        }
+
+        boolean hasHit(int number) {
+            Planned state = Objects.requireNonNull(planned.get(number));
+            return state.occurrences >= state.event.occurrence();
         }
 
         /** Returns a preemption with the name of the actor or thread that it has hit, if it has hit any. */
@@ -118,6 +124,19 @@ final class PreemptionSites {
      * @param number 0 for no alternative
      */
     List<NumberedEvent> alternative(List<NumberedEvent> events, int number) {
+        Optional<Alternative> chosen =
+                number == 0 ? Optional.empty() : alternatives().stream().skip(number - 1L).findFirst();
+        return move(events, (event, _) -> chosen.filter(one -> one.event == event).map(Alternative::rank).orElse(0),
+                false);
+    }
+
+    /** Returns the number of alternatives that are worth a try: the equally similar operations, and a few more. */
+    long likelyAlternatives() {
+        List<Alternative> all = alternatives();
+        return Math.min(all.size(), all.stream().filter(Alternative::isTie).count() + LESS_SIMILAR_ALTERNATIVES);
+    }
+
+    private List<Alternative> alternatives() {
         List<Alternative> all = new ArrayList<>();
         for (int event : sites.keySet()) {
             List<Preempt> ranked = candidates(event, 0);
@@ -125,9 +144,7 @@ final class PreemptionSites {
             IntStream.range(1, ranked.size()).forEach(rank -> all.add(new Alternative(event, rank, rank < ties)));
         }
         all.sort(Comparator.comparing((Alternative one) -> !one.isTie).thenComparingInt(Alternative::rank));
-        Optional<Alternative> chosen = number == 0 ? Optional.empty() : all.stream().skip(number - 1L).findFirst();
-        return move(events, (event, _) -> chosen.filter(one -> one.event == event).map(Alternative::rank).orElse(0),
-                false);
+        return all;
     }
 
     /** Moves each preemption to a random operation, which is usually one of the most similar. */

@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.replay;
 
+import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.fault.ScaleOut;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.schedule.event.Preempt;
@@ -56,7 +57,20 @@ final class TimeVariation {
             previousNanos = at.nanos();
             varied.add(event.with(at));
         }
-        return varied;
+        return withCommandsAfterPreemptions(varied, rng);
+    }
+
+    /** Lets some preemptions change places with a command, so that this command can wait for them. */
+    private static List<NumberedEvent> withCommandsAfterPreemptions(List<NumberedEvent> events, Rng rng) {
+        List<NumberedEvent> swapped = new ArrayList<>(events);
+        for (int i = 2; i < swapped.size(); i++) {
+            if (At.plain(swapped.get(i).event()) instanceof Preempt preempt
+                    && At.plain(swapped.get(i - 1).event()) instanceof Command && rng.chance(0.5)) {
+                NumberedEvent earlier = swapped.remove(i).with(new At(swapped.get(i - 2).event().atNanos(), preempt));
+                swapped.add(i - 1, earlier);
+            }
+        }
+        return swapped;
     }
 
     private static double changeOfGap(long gapNanos, Rng rng) {

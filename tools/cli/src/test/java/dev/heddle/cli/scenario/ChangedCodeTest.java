@@ -78,7 +78,7 @@ class ChangedCodeTest {
         assertTrue(exact.err().contains("saved.schedule:12: "), exact::toString);
 
         CliRun run = replay(ExitCode.OK, save(fixed(outdated)), "--as-test");
-        assertTrue(run.out().contains("no violation in 30 executions near it"), run::toString);
+        assertTrue(run.out().contains("no violation in 60 executions near it"), run::toString);
     }
 
     @Test
