@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.support.file.InputText;
 import dev.heddle.harness.support.file.InputTextException;
 import dev.heddle.harness.support.random.Rng;
@@ -123,6 +124,13 @@ class SchedulePropertiesTest {
             String again = ScheduleFormat.write(schedule);
             assertEquals(schedule, ScheduleFormat.parse(again, "again", Faults.VOCABULARY), again);
         });
+    }
+
+    @Test
+    void aRequestThatEndsLikeAListOfMethodsIsReadBack() {
+        CallId call = new CallId(new CallId.Route("n1", "db", "commit"), 1, "log in twice", List.of());
+
+        assertEquals(call, CallId.parse(call.line()).orElseThrow());
     }
 
     private static ScheduleText read(byte[] file) throws ScheduleException, InputTextException {

@@ -61,8 +61,14 @@ public record CallId(Route route, int occurrence, String request, List<String> m
     /** Returns the text in schedules, such as {@code n1 -> db update wallets #2 for POST /transfers in Bank.add}. */
     public String line() {
         return route.ends() + " " + Escapes.escape(route.purpose) + " #" + occurrence
-                + (request.isEmpty() ? "" : " for " + Escapes.escape(request))
+                + (request.isEmpty() ? "" : " for " + requestInLine())
                 + (methods.isEmpty() ? "" : " in " + String.join(",", methods));
+    }
+
+    /** Escapes the last space before "in" if the end of the request would be read as the list of methods. */
+    private String requestInLine() {
+        String escaped = Escapes.escape(request);
+        return methods.isEmpty() ? escaped.replaceFirst(" (?=in \\S++$)", "\\\\u0020") : escaped;
     }
 
     /** Returns the text in reports, such as {@code n1 -> db: update wallets #2 for POST /transfers}. */
