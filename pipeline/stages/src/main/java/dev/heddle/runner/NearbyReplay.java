@@ -82,7 +82,6 @@ record NearbyReplay(Replay replay, Replayer replayer) {
     private Result repeated(NearbyExecution execution) {
         // The remarks must describe the execution that is judged.
         replayer.coordinator().world().port().takeRemarks();
-        // A strict replay would diverge at a preemption that has missed its line.
         Result result =
                 replay.execute(replayer, execution.executed().toSchedule(schedule().header()), true,
                         new ExecutionRecorder());

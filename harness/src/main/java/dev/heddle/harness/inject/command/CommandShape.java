@@ -18,6 +18,8 @@ final class CommandShape {
     private static final int MAX_EXAMPLES = 64;
     /** The number of ways to place a group's values after which no more are tried. */
     private static final int MAX_PLACEMENTS = 720;
+    /** The factor by which a counter can outgrow its range in the sample, which has only the first commands. */
+    private static final int GROWTH = 20;
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]+)?");
 
     private final List<FieldGroup> examples = new ArrayList<>();
@@ -38,7 +40,8 @@ final class CommandShape {
 
         boolean include(String value) {
             if (NUMBER.matcher(value).matches()) {
-                return Double.parseDouble(value) >= numbers.getMin() && Double.parseDouble(value) <= numbers.getMax();
+                double most = numbers.getMax() + GROWTH * (numbers.getMax() - numbers.getMin());
+                return Double.parseDouble(value) >= numbers.getMin() && Double.parseDouble(value) <= most;
             }
             return all.contains(value);
         }
@@ -81,10 +84,7 @@ final class CommandShape {
         List<List<Integer>> placements = new ArrayList<>();
         List<List<Integer>> choices =
                 IntStream.range(0, recorded.fields().size()).mapToObj(i -> placesFor(recorded, i, present)).toList();
-        // If some values compete for too few fields, trying all their orders would be in vain.
-        if (choices.stream().allMatch(own -> choices.stream().filter(own::containsAll).count() <= own.size())) {
-            place(choices, new ArrayList<>(), placements);
-        }
+        place(choices, new ArrayList<>(), placements);
         long fewest = placements.stream().mapToLong(places -> unsentValues(recorded, present, places)).min().orElse(0);
         return placements.stream().filter(places -> unsentValues(recorded, present, places) == fewest)
                 .sorted(Comparator.comparingLong(CommandShape::inversions))
@@ -113,10 +113,19 @@ final class CommandShape {
         for (int place : choices.get(places.size())) {
             if (!places.contains(place) && placements.size() < MAX_PLACEMENTS) {
                 places.add(place);
-                place(choices, places, placements);
+                if (hasRoom(choices, places)) {
+                    place(choices, places, placements);
+                }
                 places.removeLast();
             }
         }
+    }
+
+    /** Returns false if some of the other values compete for too few fields, so that all their orders would fail. */
+    private static boolean hasRoom(List<List<Integer>> choices, List<Integer> places) {
+        List<List<Integer>> left = choices.stream().skip(places.size())
+                .map(own -> own.stream().filter(place -> !places.contains(place)).toList()).toList();
+        return left.stream().allMatch(own -> left.stream().filter(own::containsAll).count() <= own.size());
     }
 
     /** Returns the field with a value's name, or else the fields of its type whose names are new. */

@@ -78,6 +78,12 @@ abstract sealed class Follower implements Strategy permits StepFollower, TimedFo
     /** Returns an event that the execution has not reached, in a form that a replay does not reach either. */
     abstract Event asUnreached(Event event);
 
+    /** Returns true for a preemption that was planned, but has hit no operation. */
+    final boolean isIdlePreemption(Entry entry) {
+        return entry.fate == Fate.HAPPENED && At.plain(entry.event.event()) instanceof Preempt
+                && !observer.hasHit(entry.event.number());
+    }
+
     /** Returns the events that are yet to be performed. */
     final List<NumberedEvent> remaining() {
         return events.subList(next, events.size());

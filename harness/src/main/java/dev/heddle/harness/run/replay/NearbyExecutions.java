@@ -86,8 +86,11 @@ final class NearbyExecutions {
         }
         List<Entry> entries = follower.entries(coordinator.observe(() -> coordinator.world().history().events()));
         Variant attempted = variant.with(entries.stream().map(Entry::event).toList());
-        Variant executed = variant
-                .with(entries.stream().filter(entry -> entry.fate() != Fate.SKIPPED).map(Entry::event).toList());
+        // A strict replay without a violation would diverge at a preemption that hits nothing.
+        boolean hasPassed = outcome instanceof Outcome.Passed;
+        Variant executed = variant.with(entries.stream()
+                .filter(entry -> entry.fate() != Fate.SKIPPED && !(hasPassed && follower.isIdlePreemption(entry)))
+                .map(Entry::event).toList());
         Optional<Divergence> lost = firstLost(entries, outcome);
         boolean isEventForEvent = lost.isEmpty()
                 && entries.stream().noneMatch(entry -> isDeparture(entry.event(), entry.fate()))

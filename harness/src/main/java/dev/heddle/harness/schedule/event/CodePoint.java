@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
  * A description of an operation without its line number. It lets a replay find a preemption whose line has moved.
  *
  * @param method a name such as {@code Cache.put}, or an empty string if it is unknown
- * @param access words such as {@code write entries}, or {@code sync} for an operation without a variable, such as a send or
- *     entering a monitor; an empty string if it is unknown
+ * @param access words such as {@code write entries}; {@code sync} for an operation without a variable, such as a send;
+ *     or an empty string if it is unknown
  */
 public record CodePoint(String method, String access) {
     public static final CodePoint UNKNOWN = new CodePoint("", "");

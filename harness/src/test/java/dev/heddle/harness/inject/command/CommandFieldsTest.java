@@ -21,6 +21,8 @@ class CommandFieldsTest {
             "Place(9,\"x\",true)",
             "Sit[delay=1000, chair=1]",
             "Sit[delay=5000, chair=2]",
+            "Deposit[key=0, sum=1]",
+            "Deposit[key=49, sum=100]",
             "Move[priority=0, to=1]",
             "POST /pay {\"amount\":1,\"note\":\"n\"}",
             "POST /pay {\"amount\":2}",
@@ -33,6 +35,7 @@ class CommandFieldsTest {
             /cart Add[item=Item[id=7], tags=List("a","b")] | /cart Add[item=Item[sku=7, gift=false], tags=List("a","b")]
             POST /pay {"sum":0}                           | POST /pay {"amount":0}
             Sit[seat=2, millis=1816]                      | Sit[delay=1816, chair=2]
+            Deposit[id=73, amount=5]                      | Deposit[key=73, sum=5]
             Place(3,false)                                | Place(3,"x",false)
             POST /orders {"item":8}                       | POST /orders {"sku": 8, "note": "n"}
             """)

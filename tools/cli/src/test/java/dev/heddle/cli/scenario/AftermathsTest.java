@@ -87,7 +87,8 @@ class AftermathsTest {
                 """.formatted(scenario, nodes, question, node, event));
 
         CliRun run = CliRun.withTestClasses(
-                "replay", schedule.toString(), "--no-explanation", "--classpath", SilentMistakesTest.CLUSTER);
+                "replay", "--exact", schedule.toString(), "--no-explanation", "--classpath",
+                SilentMistakesTest.CLUSTER);
 
         assertEquals(exit, run.exit(), run::toString);
         // The pattern of a client's question also matches the failure at the same line.
