@@ -40,8 +40,10 @@ class UnformedClusterTest {
 
         Violation noted = notedAfter(30);
 
-        assertTrue(noted.advice().startsWith("note: the cluster never formed: n1, n2 did not join one in 30s\n"
-                + "remedy: set cluster.seed-nodes, call Cluster.join, or start Cluster Bootstrap\n"), noted::advice);
+        assertTrue(noted.advice().startsWith("""
+                note: the cluster never formed: n1, n2 did not join one in 30s
+                remedy: set cluster.seed-nodes, call Cluster.join, or start Cluster Bootstrap
+                """), noted::advice);
         assertTrue(noted.advice().endsWith("\nwhy"), noted::advice);
         assertEquals(VIOLATION, noted.withWords(noted.detail(), "why"), "only the advice differs");
     }
