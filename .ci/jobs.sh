@@ -41,7 +41,7 @@ scoreboard-1     13  checks/scoreboard
 scoreboard-2     27  checks/scoreboard
 scoreboard-3     24  checks/scoreboard
 scoreboard-4     16  checks/scoreboard
-edits            13  checks/edits|harness|pipeline"
+edits            15  checks/edits|harness|pipeline"
 
 MAIN_BUILDS=(gradle-guide sbt-guide sbt-multi-jvm sbt-play sbt-service sbt-specs2)
 
