@@ -8,6 +8,7 @@ import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.Property.staysAvailable;
 import static dev.heddle.api.pekko.Actors.cluster;
 import static dev.heddle.api.pekko.Actors.typedRef;
+import static dev.heddle.examples.cluster.SeatScenario.seats;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,15 +20,11 @@ import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.api.pekko.Actors;
 import dev.heddle.explanationfiles.ExplanationFile;
 import java.time.Duration;
-import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.pubsub.Topic;
 import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
-import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
-import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.junit.jupiter.api.Tag;
@@ -43,16 +40,6 @@ class ClusterTest {
     private static Scenario job() {
         return cluster(3,
                 system -> ClusterSingleton.get(system).init(SingletonActor.of(Behaviors.empty(), "nightly-job")))
-                .tolerates(CRASH, PARTITION);
-    }
-
-    private static Scenario seats(Function<String, Behavior<Book>> seat) {
-        return cluster(3,
-                system -> ClusterSharding.get(system).init(Entity.of(Seat.KEY, e -> seat.apply(e.getEntityId()))))
-                .clientsAsk((rng, client) -> new ShardingEnvelope<>(
-                        "seat" + rng.between(1, 3), new Book("customer" + rng.between(1, 9), typedRef(client))))
-                .always("sold-once", s -> s.replies(Booked.class).stream().distinct().map(Booked::seat).distinct()
-                        .count() == s.replies(Booked.class).stream().distinct().count())
                 .tolerates(CRASH, PARTITION);
     }
 

@@ -23,7 +23,7 @@ final class SeatScenario {
         return seats(Seat::inMemory);
     }
 
-    private static Scenario seats(Function<String, Behavior<Book>> seat) {
+    static Scenario seats(Function<String, Behavior<Book>> seat) {
         return cluster(3,
                 system -> ClusterSharding.get(system).init(Entity.of(Seat.KEY, e -> seat.apply(e.getEntityId()))))
                 .clientsAsk((rng, client) -> new ShardingEnvelope<>(
