@@ -178,3 +178,39 @@ check_sbt_specs2() {
     sed -i '/val sent/a Await.ready(sent, 1.minute)' src/test/scala/CounterSpec.scala
     expect 0 "$search" '3 tests, .*: 3 passed'
 }
+
+# Keeps a failure, renames a field of its command, rewrites the schedule, and fixes the bug.
+follow_till() { # the source file, and the commands that search and keep, that replay, and that rewrite
+    expect 1 "$2" 'overdrawn violated'
+    sed -i s/cents/amount/ "$1"
+    expect 1 "$3" 'overdrawn violated'
+    expect 0 'grep -r "Withdraw.cents=" src/test/heddle'
+    expect 1 "$4" 'overdrawn violated'
+    expect 0 'grep -r "Withdraw.amount=" src/test/heddle && ! grep -r "Withdraw.cents=" src/test/heddle'
+    sed -i 's/withdraw.amount/Math.min(balance, &)/' "$1"
+    expect 0 "$3"
+}
+
+check_maven_rewrite() {
+    local build="mvn -B -ntp test-compile $goal"
+    maven_project
+    arrange till
+    follow_till src/test/java/Till.java "$build:fuzz -Dheddle.scenarios=Till -Dheddle.keep=true" "$build:replay" \
+        "$build:replay -Dheddle.rewrite=true"
+}
+
+check_gradle_rewrite() {
+    local results tests scenario
+    require gradle 9.3.1
+    way_gradle
+    arrange till
+    follow_till src/test/java/Till.java "HEDDLE_KEEP=true $scenario" "$scenario" "HEDDLE_REWRITE=true $scenario"
+}
+
+check_sbt_rewrite() {
+    add_sbt_plugin
+    echo 'scalaVersion := "2.13.18"; libraryDependencies += "com.typesafe.akka" %% "akka-actor" % "2.6.21"' > build.sbt
+    mkdir -p src/heddle
+    cp "$here/situations/till/Till.java" src/heddle
+    follow_till src/heddle/Till.java "sbt 'heddleFuzz Till --keep'" 'sbt heddleReplay' "sbt 'heddleReplay --rewrite'"
+}
