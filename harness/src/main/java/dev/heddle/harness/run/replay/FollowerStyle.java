@@ -21,9 +21,11 @@ record FollowerStyle(List<Match> rules, int patience, double earlyStepProbabilit
     private static final List<Match> ANY_VALUES =
             List.of(Match.EXACT, Match.SAME_VALUES, Match.EARLIEST, Match.SAME_KIND);
 
+    /** The style that adds the steps that an event needs, and leaves nothing to chance. */
+    static final FollowerStyle PATIENT = new FollowerStyle(ANY_OCCURRENCE, MAX_PATIENCE, 0, 0);
     /** The styles of the first variants. The first of them skips what is not possible, as a lenient replay does. */
     private static final List<FollowerStyle> FIRST = List.of(new FollowerStyle(ANY_OCCURRENCE, 0, 0, 0),
-            new FollowerStyle(ANY_OCCURRENCE, MAX_PATIENCE, 0, 0),
+            PATIENT,
             new FollowerStyle(ANY_OCCURRENCE, MAX_PATIENCE, 1, 0),
             new FollowerStyle(ANY_VALUES, MAX_PATIENCE, 0, 0), new FollowerStyle(ANY_VALUES, MAX_PATIENCE, 1, 0));
 

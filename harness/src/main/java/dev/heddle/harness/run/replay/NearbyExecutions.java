@@ -113,11 +113,14 @@ final class NearbyExecutions {
         }
     }
 
-    /** Runs events that lack some of the faults. Such an execution matters only if it shows something wrong. */
+    /** Runs timed events that lack some of the faults. */
     void probe(Variant variant, PreemptionSites.Observer observer) {
-        NearbyExecution probe =
-                follow(variant,
-                        new TimedFollower(variant.events(), observer, FollowerStyle.eventForEvent(true), false));
+        probe(variant, new TimedFollower(variant.events(), observer, FollowerStyle.eventForEvent(true), false));
+    }
+
+    /** Runs an execution that prepares the search. It matters only if it shows something wrong. */
+    void probe(Variant variant, Follower follower) {
+        NearbyExecution probe = follow(variant, follower);
         count--;
         if (probe.conclusion().compareTo(Conclusion.PASSED) > 0) {
             consider(probe);

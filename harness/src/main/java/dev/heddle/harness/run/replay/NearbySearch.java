@@ -12,6 +12,7 @@ import dev.heddle.harness.world.call.CallLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The search near a saved schedule whose code may have changed. Its executions have the schedule's commands and faults
@@ -106,9 +107,22 @@ public final class NearbySearch {
             follow(TimeVariation.delayed(commands.first(), startDelayNanos));
             followed = undelayed.isPresent() ? undelayed : followed;
         }
+        boolean mayHaveNewNames = varies && !isTimed() && !followed.orElseThrow().isEventForEvent() && mayGoOn();
+        UnaryOperator<NumberedEvent> renaming = mayHaveNewNames
+                ? new NameSearch(saved, this::tryNames).run(commands.first())
+                : UnaryOperator.identity();
         followed = followed.filter(_ -> !commands.isAmbiguous());
         for (int number = 0; varies && mayGoOn(); number++) {
-            runVariant(number < 2 ? commands.first() : commands.random(rng), number);
+            List<NumberedEvent> events = number < 2 ? commands.first() : commands.random(rng);
+            // The new names may be wrong, so every third variant keeps the recorded ones.
+            runVariant(number % 3 == 2 ? events : events.stream().map(renaming).toList(), number);
+        }
+    }
+
+    private void tryNames(List<NumberedEvent> events, NameCandidates candidates) {
+        if (!executions.areDecisive()) {
+            executions.probe(new Variant(saved.header().seed(), events),
+                    new StepFollower(events, sites.newObserver(), FollowerStyle.PATIENT, new Rng(0), candidates));
         }
     }
 
@@ -174,7 +188,8 @@ public final class NearbySearch {
         Follower follower = isTimed()
                 ? new TimedFollower(variant.events(), sites.newObserver(), style,
                         rng.chance(style.earlyStepProbability()))
-                : new StepFollower(variant.events(), sites.newObserver(), style, rng.fork());
+                : new StepFollower(variant.events(), sites.newObserver(), style, rng.fork(),
+                        StepFollower.Listener.NONE);
         NearbyExecution execution = executions.follow(variant, follower);
         executions.consider(execution);
         return execution;

@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.replay;
 
+import dev.heddle.harness.inject.Match;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.Deliver;
@@ -33,7 +34,20 @@ final class StepFollower extends Follower {
     /** @param isLeftOut true if the schedule has other steps of this kind, and so has probably left out this one */
     private record Candidate(Pending step, boolean isInTheWay, boolean isLeftOut) {}
 
+    /** A listener for what becomes of each event when it is its turn. */
+    interface Listener {
+        Listener NONE = new Listener() {};
+
+        /** Called before each step that is added for an event, and before the event is skipped. */
+        default void isImpossible(NumberedEvent event, List<Match> rules, World world) {}
+
+        default void isPerformed(NumberedEvent event) {}
+
+        default void isSkipped(NumberedEvent event) {}
+    }
+
     private final FollowerStyle style;
+    private final Listener listener;
     private final Rng rng;
     private final List<Handover> allDeliveries;
     private final Map<String, MessageValues> valuesByText = new HashMap<>();
@@ -41,10 +55,12 @@ final class StepFollower extends Follower {
     private int awaitedNumber;
     private int addedSteps;
 
-    StepFollower(List<NumberedEvent> events, PreemptionSites.Observer observer, FollowerStyle style, Rng rng) {
+    StepFollower(List<NumberedEvent> events, PreemptionSites.Observer observer, FollowerStyle style, Rng rng,
+            Listener listener) {
         super(events, observer);
         this.style = style;
         this.rng = rng;
+        this.listener = listener;
         allDeliveries = deliveriesOf(events);
     }
 
@@ -71,14 +87,19 @@ final class StepFollower extends Follower {
             Event event = remaining().getFirst().event();
             await(remaining().getFirst());
             Action action = find(event, style.rules(), world);
+            if (action == null) {
+                listener.isImpossible(remaining().getFirst(), style.rules(), world);
+            }
             boolean mayAdd = action == null ? !event.isRepair() : rng.chance(style.earlyStepProbability());
             Action added = mayAdd ? addStep(event, world, action != null) : null;
             if (added != null) {
                 return added;
             }
             if (action != null) {
+                listener.isPerformed(remaining().getFirst());
                 return perform(action, world);
             }
+            listener.isSkipped(remaining().getFirst());
             skip(event, world);
         }
         if (awaited == null) {
@@ -153,7 +174,7 @@ final class StepFollower extends Follower {
         return valuesByText.computeIfAbsent(text, _ -> new MessageValues(Secrets.mask(text)));
     }
 
-    private static String textOf(Handover delivery) {
+    static String textOf(Handover delivery) {
         return switch (delivery) {
             case Deliver deliver -> deliver.message().text();
             case Fire fire -> fire.timer();

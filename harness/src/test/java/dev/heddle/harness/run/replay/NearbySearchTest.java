@@ -72,6 +72,25 @@ class NearbySearchTest {
     }
 
     @Test
+    void renamedMessagesNeedNoVariant() {
+        String outdated = Script.TWO_LEADERS.replace("claim", "ask").replace("grant", "agree");
+
+        Searched searched = search(WITH_BUG, "one-leader", outdated);
+
+        assertEquals(1, searched.executions);
+        assertEquals(Script.TWO_LEADERS.lines().sorted().toList(),
+                searched.rewritten.orElseThrow().lines().sorted().toList());
+    }
+
+    @Test
+    void aPassKeepsTheRecordedNames() {
+        Searched searched = search(FIXED, "one-leader", Script.TWO_LEADERS.replace("claim", "ask"));
+
+        assertEquals(Conclusion.PASSED, searched.best.conclusion());
+        assertEquals(Optional.empty(), searched.rewritten);
+    }
+
+    @Test
     void theFixPassesAndKeepsTheStepsOfTheBug() {
         Searched searched = search(FIXED, "one-leader", Script.TWO_LEADERS);
 
@@ -87,6 +106,14 @@ class NearbySearchTest {
         assertEquals(Conclusion.INCOMPLETE, searched.best.conclusion());
         assertEquals(3, searched.best.lost().orElseThrow().event());
         assertEquals(Optional.empty(), searched.rewritten);
+    }
+
+    @Test
+    void aViolationCountsAlthoughAFaultIsLost() {
+        Searched searched = search(WITH_BUG, "one-leader", "crash n3\n" + Script.TWO_LEADERS);
+
+        assertEquals(Conclusion.RECORDED_VIOLATION, searched.best.conclusion());
+        assertEquals(1, searched.best.lost().orElseThrow().event());
     }
 
     @Test
