@@ -24,7 +24,7 @@ public final class CommandFields {
     }
 
     private void learn(String path, String text, int depth) {
-        Optional<FieldGroup> parsed = depth < MAX_DEPTH ? FieldGroup.parse(text) : Optional.empty();
+        Optional<FieldGroup> parsed = groupOf(text, depth);
         if (parsed.isEmpty()) {
             return;
         }
@@ -32,6 +32,10 @@ public final class CommandFields {
         String key = keyOf(group, path);
         shapes.computeIfAbsent(key, _ -> new CommandShape()).add(group);
         group.fields().forEach(field -> learn(key + "." + field.name(), field.value(), depth + 1));
+    }
+
+    private static Optional<FieldGroup> groupOf(String text, int depth) {
+        return depth < MAX_DEPTH ? FieldGroup.parse(text) : Optional.empty();
     }
 
     private static String keyOf(FieldGroup group, String path) {
@@ -57,6 +61,21 @@ public final class CommandFields {
         return !new Translation(0, count -> count - 1).of(command).equals(translate(command, 0));
     }
 
+    /** Returns the name of a field, at any depth, for which {@link #translate(String, int)} finds no place. */
+    public Optional<String> lostField(String command, int example) {
+        return unknownName(RequestKinds.of(command), translate(command, example), 0);
+    }
+
+    private Optional<String> unknownName(String path, String text, int depth) {
+        return groupOf(text, depth).flatMap(group -> {
+            String key = keyOf(group, path);
+            return Optional.ofNullable(shapes.get(key)).flatMap(shape -> shape.unknownName(group))
+                    .or(() -> group.fields().stream()
+                            .flatMap(field -> unknownName(key + "." + field.name(), field.value(), depth + 1).stream())
+                            .findFirst());
+        });
+    }
+
     private final class Translation {
         private final int example;
         private final IntUnaryOperator choice;
@@ -72,7 +91,7 @@ public final class CommandFields {
         }
 
         private String of(String path, String text, int depth) {
-            Optional<FieldGroup> parsed = depth < MAX_DEPTH ? FieldGroup.parse(text) : Optional.empty();
+            Optional<FieldGroup> parsed = groupOf(text, depth);
             if (parsed.isEmpty()) {
                 return text;
             }

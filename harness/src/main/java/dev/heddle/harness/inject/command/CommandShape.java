@@ -3,12 +3,14 @@ package dev.heddle.harness.inject.command;
 import dev.heddle.harness.support.text.FieldGroup;
 import dev.heddle.harness.support.text.FieldGroup.Field;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -23,12 +25,14 @@ final class CommandShape {
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]+)?");
 
     private final List<FieldGroup> examples = new ArrayList<>();
-    private final Set<String> possibleNames = new HashSet<>();
+    /** The number of groups that have each name. */
+    private final Map<String, Integer> nameCounts = new HashMap<>();
     private final Set<String> requiredNames = new HashSet<>();
     /** The values of each field, by its name or else its position. */
     private final Map<String, Values> values = new HashMap<>();
     /** True if the number of fields varies, as it does in a list. */
     private boolean hasVaryingSize;
+    private int groups;
 
     private record Values(Set<String> all, DoubleSummaryStatistics numbers) {
         void add(String value) {
@@ -52,7 +56,8 @@ final class CommandShape {
             requiredNames.addAll(group.names());
         }
         requiredNames.retainAll(Set.copyOf(group.names()));
-        possibleNames.addAll(group.names());
+        group.names().forEach(name -> nameCounts.merge(name, 1, Integer::sum));
+        groups++;
         hasVaryingSize |= !examples.isEmpty() && examples.getFirst().fields().size() != group.fields().size();
         if (examples.size() < MAX_EXAMPLES) {
             examples.add(group);
@@ -91,11 +96,17 @@ final class CommandShape {
                 .map(places -> filled(recorded, present, places)).toList();
     }
 
+    /** Returns a name that no group of the sample has, unless the names vary as the keys of a map do. */
+    Optional<String> unknownName(FieldGroup group) {
+        return group.names().stream().filter(name -> !name.isEmpty() && !nameCounts.containsKey(name)).findFirst()
+                .filter(_ -> WorkloadSample.isExhaustive(Collections.frequency(nameCounts.values(), 1), groups));
+    }
+
     private boolean allows(FieldGroup group) {
         if (group.names().stream().allMatch(String::isEmpty)) {
             return hasVaryingSize || group.fields().size() == examples.getFirst().fields().size();
         }
-        return possibleNames.containsAll(group.names()) && group.names().containsAll(requiredNames);
+        return nameCounts.keySet().containsAll(group.names()) && group.names().containsAll(requiredNames);
     }
 
     private List<FieldGroup> smallestExamplesFor(FieldGroup group) {

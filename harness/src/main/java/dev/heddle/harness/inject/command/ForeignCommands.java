@@ -3,6 +3,7 @@ package dev.heddle.harness.inject.command;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.FieldGroup;
 import dev.heddle.harness.support.text.RequestKinds;
 import java.util.Collections;
 import java.util.List;
@@ -18,11 +19,9 @@ import java.util.stream.Collectors;
 /**
  * A finder for the commands in a schedule that are unlike any that a workload sends, as after a typo or a comment at
  * the end of the line. A system may ignore such a command without a trace, so that a replay passes although the bug is
- * still there. Numbers and the fields of messages are not compared, because changing them is an ordinary edit.
+ * still there. Numbers and the values of fields are not compared, because changing them is an ordinary edit.
  */
 public final class ForeignCommands {
-    /** The share of the draws with a unique outline estimates the chance that one more draw has a new outline. */
-    private static final double MAX_UNIQUE_SHARE = 0.01;
     /** Matches a word, without any {@code #}. */
     private static final Pattern WORD = Pattern.compile("[^#\\s]+");
     private static final String OPENING = "[({";
@@ -62,10 +61,20 @@ public final class ForeignCommands {
         return events;
     }
 
+    /** Returns the name of a field whose value has no place in today's commands, by the number of its event. */
+    public SortedMap<Integer, String> lostFields() {
+        SortedMap<Integer, String> lost = new TreeMap<>();
+        if (commands.values().stream().anyMatch(text -> FieldGroup.parse(text).isPresent())) {
+            CommandFields fields = new CommandFields(sample);
+            commands.forEach((event, text) -> fields.lostField(text, event).ifPresent(name -> lost.put(event, name)));
+        }
+        return lost;
+    }
+
     /** Returns the events whose outlines no draw has, or none if the draws vary too much to tell. */
     private SortedSet<Integer> unsent(UnaryOperator<String> outlineOf) {
         Map<String, Long> drawn = sample.stream().collect(Collectors.groupingBy(outlineOf, Collectors.counting()));
-        if (drawn.isEmpty() || Collections.frequency(drawn.values(), 1L) > MAX_UNIQUE_SHARE * sample.size()) {
+        if (!WorkloadSample.isExhaustive(Collections.frequency(drawn.values(), 1L), sample.size())) {
             return new TreeSet<>();
         }
         return commands.keySet().stream().filter(event -> !drawn.containsKey(outlineOf.apply(commands.get(event))))

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 public final class WorkloadSample {
     private static final int DRAWS = 2_000;
     private static final int COMMANDS_PER_EXECUTION = 50;
+    private static final double MAX_UNIQUE_SHARE = 0.01;
 
     private WorkloadSample() {}
 
@@ -19,6 +20,14 @@ public final class WorkloadSample {
         return IntStream.range(0, DRAWS).boxed().flatMap(draw -> Stream.concat(
                 drawn(() -> workload.next(draw % COMMANDS_PER_EXECUTION, new Rng(draw))),
                 drawn(() -> workload.probe(draw % COMMANDS_PER_EXECUTION)))).toList();
+    }
+
+    /**
+     * Returns true if one more draw would hardly bring anything new. The share of the draws that are unique estimates
+     * that chance (Good, 1953).
+     */
+    static boolean isExhaustive(int uniqueDraws, int draws) {
+        return draws > 0 && uniqueDraws <= MAX_UNIQUE_SHARE * draws;
     }
 
     private static Stream<String> drawn(Supplier<Workload.Draw> command) {

@@ -1,8 +1,10 @@
 package dev.heddle.harness.run.replay;
 
+import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.schedule.event.Preempt;
@@ -58,10 +60,18 @@ public record MinimalRewrite(Replayer replayer, Schedule saved) {
                 .with(followed.events().stream().filter(event -> event.number() != NumberedEvent.ADDED)
                         .map(this::inRecordedMethod).toList());
         int misses = misses(withSameEvents);
-        if (misses >= misses(Variant.of(saved))) {
+        // A server may accept a request with outdated fields, and take their values for missing.
+        Predicate<Variant> isEnough =
+                variant -> commandsOf(variant).equals(commandsOf(withSameEvents)) && misses(variant) <= misses;
+        if (misses == NOT_FOLLOWED || isEnough.test(Variant.of(saved))) {
             return Optional.empty();
         }
-        return Optional.of(smallest(withSameEvents, variant -> misses(variant) <= misses));
+        return Optional.of(smallest(withSameEvents, isEnough));
+    }
+
+    private static List<Event> commandsOf(Variant variant) {
+        return variant.events().stream().map(event -> At.plain(event.event())).filter(Command.class::isInstance)
+                .toList();
     }
 
     /** Takes back the move of a preemption to another method, which only a violation could prove right. */

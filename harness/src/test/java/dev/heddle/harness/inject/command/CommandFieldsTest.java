@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.support.random.Rng;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +57,21 @@ class CommandFieldsTest {
             """)
     void aCommandStaysIfItIsValidOrWouldLoseAValue(String command) {
         assertEquals(command, FIELDS.translate(command, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '\'', textBlock = """
+            POST /pay {"cents":5,"card":{"id":1},"express":true} | cents
+            POST /pay {"amount":"5","card":{"id":1,"pin":2}}     | pin
+            POST /pay {"sum":"5","card":{"number":1}}            |
+            POST /stock {"new-key":5,"another":6}                |
+            POST /unknown {"amount":5}                           |
+            """)
+    void aFieldIsLostIfItsValueHasNoPlace(String recorded, @Nullable String lost) {
+        CommandFields fields = new CommandFields(IntStream.range(0, 100).boxed().flatMap(i -> Stream
+                .of("POST /pay {\"amount\":\"5\",\"card\":{\"id\":1}}", "POST /stock {\"item" + i + "\":1}")).toList());
+
+        assertEquals(Optional.ofNullable(lost), fields.lostField(recorded, 0));
     }
 
     @Test

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /**
  * A test case that replays a regression schedule, and adds an explanation and the next steps to the judge's result.
@@ -103,17 +104,28 @@ record RegressionCase(ReplayJudge judge, ResolvedTarget target, RunContext conte
     }
 
     /**
-     * Describes a command that a person has written or changed, and that the system may therefore have ignored. A
-     * schedule that guards against no recorded violation may have commands of its own.
+     * Describes a command that the system may have ignored, wholly or in part. A schedule that guards against no
+     * recorded violation may have commands of its own.
      */
     private Optional<String> foreignCommand() {
-        if (judge.saved().origin() == ScheduleOrigin.FOUND) {
+        boolean isEdited = judge.saved().origin() != ScheduleOrigin.FOUND;
+        boolean recordsViolation = !schedule().header().violation().isEmpty();
+        if (!isEdited && !recordsViolation) {
             return Optional.empty();
         }
-        boolean recordsViolation = !schedule().header().violation().isEmpty();
         ForeignCommands foreign =
                 HangGuard.open(() -> new ForeignCommands(schedule().events(), target.target().workload()));
-        return (recordsViolation ? foreign.all() : foreign.malformed()).stream().findFirst()
+        if (!recordsViolation) {
+            return mistyped(foreign.malformed());
+        }
+        Optional<String> mistyped = isEdited ? mistyped(foreign.all()) : Optional.empty();
+        return mistyped.or(() -> foreign.lostFields().entrySet().stream().findFirst()
+                .map(lost -> "the scenario's commands have no field '" + Excerpt.ofValue(lost.getValue()) + "' ("
+                        + judge.saved().location(lost.getKey()) + ")"));
+    }
+
+    private Optional<String> mistyped(SortedSet<Integer> events) {
+        return events.stream().findFirst()
                 .map(event -> "the scenario never sends a command like '" + Excerpt.ofValue(judge.saved().text(event))
                         + "' (" + judge.saved().location(event) + "), so the system may have ignored it; correct the"
                         + " command, and give a comment a line of its own");

@@ -132,6 +132,40 @@ class ChangedCodeTest {
     }
 
     @Test
+    void aRequestWithAValueThatNoFieldTakesMakesTheScheduleStale() throws IOException {
+        CliRun run = replay(ExitCode.INCONCLUSIVE, save(SLOW_START.replace(":0}", ":\"zero\"}")), "--as-test");
+
+        String words = run.out().replaceAll("\\s+", " ");
+        assertTrue(words.contains("have no field 'sum'") && words.contains("saved.schedule:9"), run::toString);
+    }
+
+    @Test
+    void aScheduleIsRewrittenForRenamedMessages() throws IOException {
+        String recorded = Files.readString(Path.of("../../raft-target/baselines/raft-66.schedule"));
+        String renamed = recorded.replaceAll("(?m)^(deliver n\\d -> n\\d |fire n\\d )", "$1Old");
+        Path file = save(renamed);
+
+        replayBundled(ExitCode.VIOLATION, file, "--rewrite");
+
+        replayBundled(ExitCode.VIOLATION, file, "--exact");
+        replayBundled(ExitCode.OK, save(renamed.replace("bugs: raft-66\n", "")), "--as-test");
+    }
+
+    private static void replayBundled(int exit, Path file, String option) {
+        CliRun run = CliRun.distribution("replay", option, file.toString());
+        assertEquals(exit, run.exit(), run::toString);
+    }
+
+    @Test
+    void aPassingRequestIsRewrittenAlthoughTheServerAcceptsItsOldFields() throws IOException {
+        Path file = save(fixed(SLOW_START.replace("at 1s", "at 21s").replace("at 2s", "at 22s")));
+
+        replay(ExitCode.OK, file, "--rewrite");
+
+        assertTrue(Files.readString(file).contains("at 21s command c1 -> n1 POST /pay {\"amount\":0}\n"));
+    }
+
+    @Test
     void aRequestWaitsForASlowerStartAndGetsTodaysFields() throws IOException {
         replay(ExitCode.VIOLATION, save(SLOW_START), "--as-test");
         replay(ExitCode.OK, save(fixed(SLOW_START)), "--as-test");

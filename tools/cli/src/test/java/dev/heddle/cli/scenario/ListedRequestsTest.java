@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.cli.CliRun;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -186,10 +187,12 @@ class ListedRequestsTest {
     void anExpiredTokenIsRenewedAndEntersNoFile() throws IOException {
         CliRun run = fuzz("guarded", "--json");
         assertEquals("isolation", member(run.json(), "violation").get("invariant"), run::toString);
-        try (Stream<Path> files = Files.list(minimized(run).getParent())) {
-            for (Path file : files.filter(one -> !one.toString().endsWith(".exec")).toList()) {
+        // A slow search also leaves a directory with its checkpoint.
+        try (Stream<Path> files = Files.walk(minimized(run).getParent())) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
                 // Each token begins with its encoded header.
-                assertFalse(Files.readString(file).contains("eyJhbGciOiAiUlMyNTYifQ"), file::toString);
+                assertFalse(bytes.contains("eyJhbGciOiAiUlMyNTYifQ"), file::toString);
             }
         }
     }
