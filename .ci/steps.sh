@@ -118,6 +118,16 @@ in_parallel() { # commands
         [ $outcome = passed ]'
 }
 
+# Prints the ends of the commands that have failed in parallel, or else the end of the job's output.
+describe_failure() { # a file with that output
+    printf '\n==== %s has failed\n' "$job"
+    if grep -q '^---- FAILED in ' "$1"; then
+        awk '/^(----|====) / { shown = /^---- FAILED in / } shown' "$1" | tail -n 40
+    else
+        tail -n 40 "$1"
+    fi
+}
+
 # Runs parts of checks/ways-in/run, which share one Maven repository with Heddle's artifacts.
 run_builds() { # parts
     local repository=$work/repository version part commands=()
