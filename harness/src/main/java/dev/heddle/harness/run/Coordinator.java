@@ -172,8 +172,6 @@ public final class Coordinator implements AutoCloseable {
         private Outcome outcome = new Outcome.Passed();
         private long reportedSteps;
         private boolean cancelled;
-        /** The step that a waiting thread has chosen, but that only a thread of the engine may take. */
-        private @Nullable Action leftToEngine;
 
         Execution(StepListener listener) {
             this.listener = listener;
@@ -208,17 +206,11 @@ public final class Coordinator implements AutoCloseable {
          * another thread takes the next turn.
          */
         private boolean next() {
-            Action action = leftToEngine == null ? checkAndChoose() : leftToEngine;
-            leftToEngine = null;
+            Action action = checkAndChoose();
             if (action == null) {
                 return false;
             }
-            if (world.threads().isOnLoan() && !world.onlyWakesThreads(action)) {
-                leftToEngine = action;
-                world.threads().endLoan();
-            } else {
-                apply(action);
-            }
+            apply(action);
             return true;
         }
 

@@ -190,11 +190,6 @@ public final class World {
                 system::observe);
     }
 
-    /** Returns true if a thread that waits may {@link #apply} an action; see {@link Action#onlyWakesThreads}. */
-    public boolean onlyWakesThreads(Action action) {
-        return action.onlyWakesThreads() && !deliveries.hasTasksAtOnce();
-    }
-
     /** Returns true if the current step has created a message, a timer or a task so far. */
     public boolean hasStepCreatedWork() {
         return history.createdInStep() > 0 || deliveries.hasTasksAtOnce();

@@ -6,7 +6,7 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.disk.ProcessEnded;
-import dev.heddle.harness.world.thread.ExecutionThreads.Waiter;
+import dev.heddle.harness.world.thread.Waiter;
 import dev.heddle.harness.world.thread.Granularity;
 import dev.heddle.harness.world.thread.Site;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Resumption;
 import dev.heddle.harness.world.delivery.Task;
 import dev.heddle.harness.world.disk.ProcessEnded;
-import dev.heddle.harness.world.thread.ExecutionThreads.Waiter;
+import dev.heddle.harness.world.thread.Waiter;
 import dev.heddle.harness.world.thread.Granularity;
 import dev.heddle.harness.world.thread.Site;
 import java.util.ArrayDeque;

@@ -45,7 +45,7 @@ class DependencyTest {
     private static final List<String> JVM_CALLS = List.of("agent", "machine", "io", "concurrent", "lang");
     /** The other packages of the simulated JVM. Each may depend on those after it. */
     private static final List<String> JVM_MODEL = List.of("service", "tls", "pool", "process", "heap", "memory",
-            "statics", "thread", "stack", "files", "net", "race", "spin", "rewriting", "lines");
+            "statics", "thread", "stack", "fiber", "files", "net", "race", "spin", "rewriting", "lines");
 
     private static DescribedPredicate<JavaClass> named(String... simpleNames) {
         List<String> names = List.of(simpleNames);

@@ -7,12 +7,4 @@ public interface Action {
 
     /** Returns the event that represents this action in a schedule. */
     Event toEvent();
-
-    /**
-     * Returns true if this step runs no code of the application on the calling thread, and at most wakes or resumes
-     * other threads. A thread that waits may then take the step itself.
-     */
-    default boolean onlyWakesThreads() {
-        return false;
-    }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.watchdog;
 
+import dev.heddle.harness.world.thread.ExecutionThreads;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -54,7 +55,7 @@ public record ThreadSample(
     public static ThreadSample of(Thread thread) {
         long id = thread.threadId();
         return new ThreadSample(
-                activity(THREADS.getThreadInfo(id, STACK_DEPTH)),
+                activity(thread),
                 WallClock.nanos(),
                 THREADS.getThreadCpuTime(id),
                 ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos(),
@@ -69,12 +70,13 @@ public record ThreadSample(
         return new Heap(bytes, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
-    private static Activity activity(ThreadInfo info) {
+    private static Activity activity(Thread thread) {
+        ThreadInfo info = THREADS.getThreadInfo(thread.threadId(), STACK_DEPTH);
         if (info == null) {
             return Activity.RUNNING;
         }
         StackTraceElement[] stack = info.getStackTrace();
-        if (info.isSuspended() || EXCUSED.contains(info.getThreadId())) {
+        if (info.isSuspended() || EXCUSED.contains(ExecutionThreads.runningOn(thread).threadId())) {
             return Activity.SUSPENDED;
         } else if (Stream.of(stack).anyMatch(ThreadSample::loadsClass)) {
             return Activity.LOADING_CLASSES;

@@ -12,9 +12,4 @@ public record Arrival(Pending pending) implements Action {
     public Event toEvent() {
         return new Arrive((Handover) pending.toEvent());
     }
-
-    @Override
-    public boolean onlyWakesThreads() {
-        return pending.onlyWakesThreads();
-    }
 }

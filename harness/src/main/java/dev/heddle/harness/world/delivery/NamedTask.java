@@ -50,22 +50,12 @@ public class NamedTask extends Task {
         public ThreadStart(Endpoint thread) {
             super(thread, TaskKind.START.label(), false);
         }
-
-        @Override
-        public boolean onlyWakesThreads() {
-            return true;
-        }
     }
 
     /** The step in which a thread continues after it has been woken. */
     public static final class ThreadWakeUp extends NamedTask {
         public ThreadWakeUp(Endpoint thread) {
             super(thread, Deviations.RESUME, false);
-        }
-
-        @Override
-        public boolean onlyWakesThreads() {
-            return true;
         }
     }
 }

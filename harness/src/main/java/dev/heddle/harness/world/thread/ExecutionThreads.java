@@ -2,9 +2,7 @@ package dev.heddle.harness.world.thread;
 
 import dev.heddle.harness.support.Initializer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,10 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The threads of one execution, of which exactly one runs at any time.
  *
  * <p>An execution needs a single thread as long as no code waits. Code that waits keeps its thread, and the engine's
- * loop continues on another thread. When the code is resumed, its thread takes over again.
- *
- * <p>Handing over is slow. So code that waits may first {@linkplain #runWhileWaiting lend its thread} to the loop, for
- * as long as the steps only wake threads.
+ * loop continues on another thread. When the code is resumed, its thread takes over again. This class decides whose
+ * turn it is, and {@link Turns} passes the turn on.
  */
 public final class ExecutionThreads {
     /** The name of the threads that continue the loop. */
@@ -29,37 +25,12 @@ public final class ExecutionThreads {
     /** The number of executions in this JVM that were aborted, and have not ended yet. */
     private static final AtomicInteger ABORTING = new AtomicInteger();
 
-    /** A thread that waits for its turn. */
-    public interface Waiter {
-        Thread thread();
-
-        /** Blocks the calling thread, which is {@link #thread}. May return early. */
-        default void block() throws InterruptedException {
-            LockSupport.park();
-        }
-
-        /**
-         * Ends {@link #block}, or starts a new thread.
-         *
-         * @param giveTurn allows the thread to continue. The thread may run immediately, so after this call the caller
-         *     must not read anything that the thread changes.
-         */
-        default void unblock(Runnable giveTurn) {
-            boolean isNew = thread().getState() == Thread.State.NEW;
-            giveTurn.run();
-            if (isNew) {
-                thread().start();
-            } else {
-                LockSupport.unpark(thread());
-            }
-        }
-    }
-
-    /** Threads that run no application code, ready to continue the loop. */
+    /** Threads that run no application code, ready to continue the loop. The first thread is always the last. */
     private final Deque<Waiter> idle = new ArrayDeque<>();
-    private final List<Thread> started = new ArrayList<>();
-    /** The thread group for the threads that continue the loop. They must not inherit an application thread group. */
-    private ThreadGroup group;
+    private Fiber.Factory fibers = thread -> null;
+    private volatile Turns turns;
+    /** The thread that has called {@link #run}. */
+    private Thread first;
     private Consumer<Runnable> context;
     private BooleanSupplier step;
     private Runnable beforeEnd;
@@ -68,15 +39,18 @@ public final class ExecutionThreads {
     private @Nullable Runnable atEndOfStep;
     private @Nullable Throwable thrown;
     private long suspensions;
-    private boolean isOnLoan;
     /** True once the loop has returned false, on whichever thread. */
     private boolean hasFinished;
     private final AtomicLong visits = new AtomicLong();
-    private volatile Thread running;
     private volatile boolean over = true;
     private volatile boolean aborted;
     /** True during {@link #run}. */
     private boolean active;
+
+    /** Lets the threads of all later executions run as fibers, as far as the factory creates them. */
+    public void useFibers(Fiber.Factory factory) {
+        fibers = factory;
+    }
 
     /**
      * Runs an execution on the calling thread, and on others if code waits. All of them have ended by the time this
@@ -92,8 +66,8 @@ public final class ExecutionThreads {
         step = nextStep;
         beforeEnd = abandonAll;
         context = around;
-        running = Thread.currentThread();
-        group = running.getThreadGroup();
+        first = Thread.currentThread();
+        turns = new Turns(fibers, this::recoverFrom);
         atEndOfStep = null;
         thrown = null;
         suspensions = 0;
@@ -102,12 +76,10 @@ public final class ExecutionThreads {
         markActive();
         try {
             context.accept(this::runSteps);
-            started.forEach(ExecutionThreads::join);
         } finally {
+            endOtherThreads();
             markInactive();
         }
-        started.clear();
-        idle.clear();
         if (aborted) {
             throw new CancellationException("the execution was aborted");
         } else if (thrown instanceof Error error) {
@@ -117,9 +89,17 @@ public final class ExecutionThreads {
         }
     }
 
-    /** Returns the thread that is now running the execution that started on {@code thread}. Thread-safe. */
+    /**
+     * Returns the operating system's thread that is now running the execution that started on {@code thread}.
+     * Thread-safe.
+     */
     public static Thread runningFor(Thread thread) {
-        return LockSupport.getBlocker(thread) instanceof ExecutionThreads own ? own.running : thread;
+        return LockSupport.getBlocker(thread) instanceof ExecutionThreads own ? own.turns.working() : thread;
+    }
+
+    /** Returns the current thread of the code that runs on one of the operating system's threads. Thread-safe. */
+    public static Thread runningOn(Thread thread) {
+        return Turns.runningOn(thread);
     }
 
     /** Lets the loop continue on another thread, and blocks the calling code until it is resumed. */
@@ -131,33 +111,6 @@ public final class ExecutionThreads {
         }
     }
 
-    /** Returns false if the step that is about to wait still has work for a thread of the engine. */
-    public boolean canRunWhileWaiting() {
-        return next == null && atEndOfStep == null;
-    }
-
-    /**
-     * Runs the loop on a thread whose code is about to {@link #suspend}, until a thread is resumed or the loan ends.
-     * The caller must hide that code's locks and thread-local variables.
-     */
-    public void runWhileWaiting() {
-        isOnLoan = true;
-        while (isOnLoan && next == null && !hasFinished) {
-            takeStep();
-        }
-        isOnLoan = false;
-    }
-
-    /** Returns true within {@link #runWhileWaiting}. The loop must then run no code that may wait. */
-    public boolean isOnLoan() {
-        return isOnLoan;
-    }
-
-    /** Leaves the next turn of the loop to a thread of the engine. */
-    public void endLoan() {
-        isOnLoan = false;
-    }
-
     /** Returns a number that increases each time code is {@linkplain #suspend suspended}. */
     public long suspensions() {
         return suspensions;
@@ -165,7 +118,7 @@ public final class ExecutionThreads {
 
     /** Lets the loop continue on another thread, because the calling application thread is ending. */
     public void leave() {
-        handTo(takeSuccessor());
+        turns.leaveTo(takeSuccessor());
     }
 
     /** Lets a suspended or new thread continue the current step. */
@@ -187,25 +140,17 @@ public final class ExecutionThreads {
      * @param work may {@linkplain #visit visit} other threads
      */
     public void runInPlaceOfBlocked(Runnable work) {
-        Thread stuck = running;
         Waiter planned = next;
-        running = Thread.currentThread();
         try {
-            context.accept(work);
+            turns.runWithTurn(() -> context.accept(work));
         } finally {
             next = planned;
-            running = stuck;
         }
     }
 
     /** Returns the number of calls to {@link #visit} in all executions. Thread-safe. */
     public long visits() {
         return visits.get();
-    }
-
-    /** Records a thread that ends during the execution, so that {@link #run} waits for it to terminate. */
-    public void started(Thread thread) {
-        started.add(thread);
     }
 
     /** Ends the execution after this step. {@link #run} throws the error. */
@@ -243,7 +188,7 @@ public final class ExecutionThreads {
 
     /** Returns true if it is the calling thread's turn, or if no execution is running. */
     public boolean isOwnedByCaller() {
-        return over || running == Thread.currentThread();
+        return over || turns.running() == Thread.currentThread();
     }
 
     /** Returns true if {@link #abort} was called. */
@@ -288,9 +233,7 @@ public final class ExecutionThreads {
             try {
                 beforeEnd.run();
             } finally {
-                List<Waiter> left = List.copyOf(idle);
                 over = true;
-                left.forEach(waiter -> LockSupport.unpark(waiter.thread()));
             }
         }
     }
@@ -308,8 +251,13 @@ public final class ExecutionThreads {
     /** Hands the execution to the next thread, and waits until this thread may continue or the execution is over. */
     private void handOverAndIdle() {
         Waiter successor = takeSuccessor();
-        idle.push(self());
-        switchTo(successor, idle.peek());
+        Waiter own = self();
+        if (own.thread() == first) {
+            idle.addLast(own);
+        } else {
+            idle.push(own);
+        }
+        switchTo(successor, own);
     }
 
     /** Returns the thread that runs next: the resumed one, or else one that continues the loop. */
@@ -319,14 +267,44 @@ public final class ExecutionThreads {
             next = null;
             return resumed;
         }
-        return idle.isEmpty() ? newThread() : idle.pop();
+        if (idle.isEmpty()) {
+            return newThread();
+        }
+        // The first thread is no fiber, so each of its turns would cost two switches in the operating system.
+        boolean isSlow = turns.hasFibers() && idle.element().thread() == first;
+        return isSlow ? newThread() : idle.pop();
     }
 
     private Waiter newThread() {
-        Thread thread = new Thread(group, () -> context.accept(this::runSteps), NAME, 0, false);
-        thread.setDaemon(true);
-        started.add(thread);
+        Thread thread = turns.newThread(this::continueLoop);
         return () -> thread;
+    }
+
+    private void continueLoop() {
+        try {
+            context.accept(this::runSteps);
+        } catch (RuntimeException | Error e) {
+            thrown = e;
+        }
+        if (!idle.isEmpty()) {
+            turns.leaveTo(idle.pop());
+        }
+    }
+
+    /** Ends the idle threads. Each of them passes the turn to the next, and the last one to the first thread. */
+    private void endOtherThreads() {
+        over = true;
+        if (!idle.isEmpty()) {
+            idle.addLast(self());
+            switchTo(idle.pop(), idle.getLast());
+        }
+        turns.close();
+    }
+
+    /** Returns the thread that ends the execution after an error, or null if the threads cannot be ended. */
+    private @Nullable Waiter recoverFrom(Error error) {
+        fail(error);
+        return over ? idle.poll() : takeSuccessor();
     }
 
     private static Waiter self() {
@@ -334,41 +312,10 @@ public final class ExecutionThreads {
         return () -> thread;
     }
 
-    private void handTo(Waiter other) {
-        Thread thread = other.thread();
-        other.unblock(() -> running = thread);
-    }
-
     private void switchTo(Waiter other, Waiter own) {
         // Set this before the other thread runs, because that thread may read it.
         LockSupport.setCurrentBlocker(this);
-        handTo(other);
-        boolean interrupted = false;
-        while (running != Thread.currentThread() && !over) {
-            try {
-                own.block();
-                interrupted |= Thread.interrupted();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
+        turns.switchTo(other, own);
         LockSupport.setCurrentBlocker(null);
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void join(Thread thread) {
-        boolean interrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -136,7 +136,6 @@ class ExecutionThreadsTest {
         });
         foreign.add(thread);
         ToyTask task = new ToyTask(bench.at("n1"), name, () -> {
-            bench.world.threads().started(thread);
             bench.world.threads().resume(() -> thread);
         });
         bench.world.port().submit(task);

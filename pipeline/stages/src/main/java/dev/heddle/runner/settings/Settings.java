@@ -279,6 +279,12 @@ public final class Settings {
             names("LIST", LIST),
             "The side-effect-free native libraries that may be loaded, as partial file names such as snappy,lz4.");
 
+    public static final Setting<Boolean> REAL_THREADS = add("realThreads",
+            new Role(BOTH, JVM, RUN),
+            FLAG,
+            "Let the operating system run each simulated thread, so that thread dumps and profilers show it. The"
+                    + " executions are the same, but slower. A debugger implies this.");
+
     private Settings() {}
 
     private static <T> Setting<T> add(String name, Role role, ValueType<T> type, String help) {

@@ -1,5 +1,7 @@
 package dev.heddle.jvm.concurrent;
 
+import dev.heddle.jvm.fiber.Fibers;
+import dev.heddle.jvm.fiber.ThreadInternals;
 import dev.heddle.jvm.lang.Instructions;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
@@ -108,6 +110,29 @@ public final class ThreadCalls {
     @Intercept.Body(value = "java.lang.Thread.threadState", when = "isKnown")
     public static Thread.State state(Thread target) {
         return ThreadView.state(target);
+    }
+
+    public static boolean isSuspendedFiber(Thread target) {
+        return Fibers.isSuspended(target);
+    }
+
+    @Intercept.Body(value = "java.lang.Thread.getStackTrace", when = "isSuspendedFiber")
+    public static StackTraceElement[] stackOfFiber(Thread target) {
+        return ThreadView.stackOfFiber(target);
+    }
+
+    /**
+     * Hides a fiber's host from the JDK, which keeps pools, random probes and buffers by carrier thread. Only the
+     * classes of the continuations themselves see the host.
+     */
+    @Intercept.Call(value = "jdk.internal.access.JavaLangAccess.currentCarrierThread", by = Intercept.Callers.JDK)
+    public static Thread carrierThread(Object access) {
+        return ThreadInternals.carrierOf(Thread.currentThread());
+    }
+
+    @Intercept.Call(value = "java.lang.Thread.currentCarrierThread", by = Intercept.Callers.JDK)
+    public static Thread carrierThread() {
+        return ThreadInternals.carrierOf(Thread.currentThread());
     }
 
     @Intercept.Call(value = "java.lang.Thread.getName", by = Intercept.Callers.CODE_UNDER_TEST)

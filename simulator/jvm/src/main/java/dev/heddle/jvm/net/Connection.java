@@ -40,7 +40,6 @@ public final class Connection implements Impairments.Flow {
     private Connection peer;
     private Supplier<TcpNetwork.Listener> listeners;
     private Runnable onChange = () -> {};
-    private boolean belongsToSocket;
     private boolean established;
     /** True once the end of the peer's data has arrived. */
     private boolean inputEnded;
@@ -85,16 +84,6 @@ public final class Connection implements Impairments.Flow {
     /** Sets the code that runs after bytes have arrived or the state has changed. */
     public void onChange(Runnable listener) {
         onChange = listener;
-    }
-
-    /** Like {@link #onChange}, for a socket, whose listener only wakes the threads that wait for it. */
-    void attachTo(SocketState socket) {
-        onChange = socket::changed;
-        belongsToSocket = true;
-    }
-
-    boolean belongsToSocket() {
-        return belongsToSocket;
     }
 
     /** Returns true for the end held by a client that runs on no node. */

@@ -103,11 +103,6 @@ final class Segment extends Packet {
     }
 
     @Override
-    public boolean onlyWakesThreads() {
-        return kind == Kind.DATA && sender.peer().belongsToSocket();
-    }
-
-    @Override
     public boolean isHttp() {
         return http;
     }

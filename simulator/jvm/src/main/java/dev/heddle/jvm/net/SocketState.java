@@ -138,7 +138,7 @@ class SocketState {
     private void attach(Connection own) {
         connection = own;
         host.connected(() -> !closed);
-        own.attachTo(this);
+        own.onChange(this::changed);
         own.retransmission.keepAlive = options::keepAlive;
     }
 

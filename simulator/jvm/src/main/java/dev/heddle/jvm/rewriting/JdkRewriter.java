@@ -50,7 +50,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             "sun/util/locale/provider/CalendarProviderImpl", "java/lang/Process", "java/net/SocksSocketImpl",
             "java/util/JapaneseImperialCalendar", "javax/management/remote/JMXConnectionNotification",
             "com/sun/jmx/interceptor/DefaultMBeanServerInterceptor", "com/sun/security/sasl/CramMD5Server",
-            "jdk/internal/misc/ThreadFlock", "sun/security/provider/certpath/OCSPResponse");
+            "java/lang/ThreadLocal", "jdk/internal/misc/ThreadFlock", "sun/security/provider/certpath/OCSPResponse");
 
     /**
      * The classes that call an {@linkplain Intercept.Native intercepted native method} of another class, including

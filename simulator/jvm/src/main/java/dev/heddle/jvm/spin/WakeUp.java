@@ -51,11 +51,6 @@ public final class WakeUp extends Timer {
     }
 
     @Override
-    public boolean onlyWakesThreads() {
-        return true;
-    }
-
-    @Override
     protected Optional<String> work() {
         return cause == Cause.SLEEP ? Optional.of("the end of a thread's sleep") : Optional.empty();
     }

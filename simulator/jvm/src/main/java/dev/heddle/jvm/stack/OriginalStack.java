@@ -1,6 +1,7 @@
 package dev.heddle.jvm.stack;
 
 import dev.heddle.harness.support.library.SpecialCase;
+import dev.heddle.jvm.fiber.Fibers;
 import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.StaticFields;
 import java.lang.StackWalker.StackFrame;
@@ -52,6 +53,9 @@ public final class OriginalStack {
         List<Frame> real = new ArrayList<>();
         for (int i = 0; remaining.hasNext() && certainCount() < depth; i++) {
             Frame frame = remaining.next();
+            if (Fibers.isBottom(frame.getClassName())) {
+                break;
+            }
             real.add(frame);
             if (SpecialCase.CALLER_OF_MAIN.appliesTo(frame.getClassName())) {
                 skipHeddle();

@@ -1,5 +1,6 @@
 package dev.heddle.jvm.stack;
 
+import dev.heddle.jvm.fiber.Fibers;
 import dev.heddle.jvm.rewriting.CustomLoader;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
@@ -50,7 +51,8 @@ public final class SafePoints {
         if (locked.stream().anyMatch(lock -> Thread.holdsLock(lock) && isLocking(lock.getClass()))) {
             return false;
         }
-        return Frames.WALKER.walk(frames -> frames.noneMatch(frame -> holdsUntrackedLock(frame, isInLibrary)));
+        return Frames.WALKER.walk(frames -> frames.takeWhile(frame -> !Fibers.isBottom(frame.getClassName()))
+                .noneMatch(frame -> holdsUntrackedLock(frame, isInLibrary)));
     }
 
     private static boolean holdsUntrackedLock(StackWalker.StackFrame frame, boolean isInLibrary) {

@@ -1,6 +1,5 @@
 package dev.heddle.jvm.stack;
 
-import java.util.Arrays;
 import java.util.function.Supplier;
 
 /**
@@ -18,21 +17,6 @@ public final class StackBottom {
     /** Runs code that only inspects the simulation. */
     public static <T> T ofObserver(Supplier<T> code) {
         return code.get();
-    }
-
-    /** Runs the engine on the real thread of code that waits. */
-    public static void ofLoan(Runnable engine) {
-        engine.run();
-    }
-
-    /** Returns the frames of the waiting code, if the engine is running on top of them, or else all frames. */
-    public static StackTraceElement[] withoutLoan(StackTraceElement[] stack) {
-        for (int i = 0; i < stack.length; i++) {
-            if (isAt(stack[i]) && stack[i].getMethodName().equals("ofLoan")) {
-                return Arrays.copyOfRange(stack, i + 1, stack.length);
-            }
-        }
-        return stack;
     }
 
     /** Returns true if a frame and its callers belong to the engine, and not to the simulated code above them. */

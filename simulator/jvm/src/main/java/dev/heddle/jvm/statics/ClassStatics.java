@@ -3,7 +3,6 @@ package dev.heddle.jvm.statics;
 import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.jvm.rewriting.EnumConstants;
-import dev.heddle.jvm.rewriting.InitializerLock;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.rewriting.ObjectHeader;
 import dev.heddle.jvm.rewriting.StaticFields;

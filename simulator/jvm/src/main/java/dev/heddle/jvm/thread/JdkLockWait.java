@@ -1,6 +1,7 @@
 package dev.heddle.jvm.thread;
 
 import dev.heddle.harness.world.thread.ExecutionThreads;
+import dev.heddle.jvm.fiber.Fibers;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MonitorInfo;
 import java.lang.management.ThreadInfo;
@@ -21,18 +22,26 @@ public final class JdkLockWait {
         this.monitorsOfBlocked = monitorsOfBlocked;
     }
 
-    /** Returns the wait of a real thread, or empty if no thread of its simulation blocks it. */
-    @SuppressWarnings("deprecation")
+    /** Returns the wait of the code on an operating system's thread, unless no thread of its simulation blocks it. */
     public static Optional<JdkLockWait> of(Thread real) {
-        SimulatedThread blocked = SimulatedThread.on(real);
+        SimulatedThread blocked = SimulatedThread.on(ExecutionThreads.runningOn(real));
         ThreadInfo info =
                 ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {real.threadId()}, true, false)[0];
-        if (blocked == null || info == null) {
+        if (blocked == null || info == null || info.getLockInfo() == null) {
             return Optional.empty();
         }
-        return blocked.process.runtime.suspended.stream()
-                .filter(other -> other.carrier.thread.threadId() == info.getLockOwnerId()).findFirst()
-                .map(holder -> new JdkLockWait(blocked, holder, info.getLockedMonitors()));
+        return blocked.process.runtime.suspended.stream().filter(other -> holdsLockOf(info, other.carrier.thread))
+                .findFirst().map(holder -> new JdkLockWait(blocked, holder, info.getLockedMonitors()));
+    }
+
+    /** The JVM knows the owner of a monitor only if the owner has one of the operating system's threads. */
+    private static boolean holdsLockOf(ThreadInfo waiter, Thread thread) {
+        if (!Fibers.isSuspended(thread)) {
+            return Fibers.hostOf(thread).threadId() == waiter.getLockOwnerId();
+        }
+        return Fibers.monitorsOf(thread).stream()
+                .anyMatch(monitor -> monitor.getClass().getName().equals(waiter.getLockInfo().getClassName())
+                        && System.identityHashCode(monitor) == waiter.getLockInfo().getIdentityHashCode());
     }
 
     /**

@@ -3,20 +3,17 @@ package dev.heddle.jvm.thread;
 import dev.heddle.jvm.race.LockedStateException;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.stack.Frames;
-import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.Supplier;
 
 /** The simulated {@link LockSupport#park}, on which all locks, queues and pools of the JDK are built. */
 public final class Parking {
     /** The wall-clock time that a thread waits for a JDK lock held by a thread outside its simulation. */
     private static final long FOREIGN_NANOS = 50_000;
-    private static final Supplier<Map<Thread, StackTraceElement[]>> ALL_STACKS = Thread::getAllStackTraces;
 
     private Parking() {}
 
@@ -77,11 +74,9 @@ public final class Parking {
      * This method avoids lambdas, because linking one writes to a JDK map, which may be the map in question.
      */
     private static boolean hasReaderOfMap(ThreadRuntime runtime, Class<?> bin) {
-        for (var stack : Unsimulated.call(ALL_STACKS).entrySet()) {
-            Carrier carrier = Carrier.of(stack.getKey());
-            for (StackTraceElement frame : stack.getValue()) {
-                if (carrier != null && carrier.home == runtime && frame.getClassName().equals(bin.getName())
-                        && frame.getMethodName().equals("find")) {
+        for (SimulatedThread thread : runtime.suspended) {
+            for (StackTraceElement frame : thread.stack()) {
+                if (frame.getClassName().equals(bin.getName()) && frame.getMethodName().equals("find")) {
                     return true;
                 }
             }

@@ -1,22 +1,18 @@
 package dev.heddle.jvm.thread;
 
-import dev.heddle.harness.world.thread.ExecutionThreads;
-import dev.heddle.jvm.rewriting.JdkRewriter;
+import dev.heddle.harness.world.thread.Waiter;
+import dev.heddle.jvm.fiber.ThreadInternals;
 import dev.heddle.jvm.rewriting.Memory;
-import dev.heddle.jvm.stack.StackBottom;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 
 /** The real thread that backs a {@link SimulatedThread}. */
-final class RealThread implements ExecutionThreads.Waiter {
+final class RealThread implements Waiter {
     private static final Memory UNSAFE = Memory.UNSAFE;
     private static final long LOCALS_OFFSET = Memory.offset(Thread.class, "threadLocals");
     private static final long INHERITABLE_OFFSET = Memory.offset(Thread.class, "inheritableThreadLocals");
     private static final long INTERRUPTED_OFFSET = Memory.offset(Thread.class, "interrupted");
-    private static final Method START_METHOD = startMethod();
     private static final long OWNER_OFFSET = Memory.offset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
     /**
      * A placeholder owner for locks held by idle workers. The next worker on the same real thread must not own them.
@@ -25,7 +21,6 @@ final class RealThread implements ExecutionThreads.Waiter {
 
     private final SimulatedThread simulated;
     private boolean borrowed;
-    private boolean started;
     /** The thread-local variables that are swapped out: the simulated thread's, or else the engine's. */
     private Object locals;
     private Object inheritable;
@@ -38,16 +33,6 @@ final class RealThread implements ExecutionThreads.Waiter {
 
     RealThread(SimulatedThread simulated) {
         this.simulated = simulated;
-    }
-
-    private static Method startMethod() {
-        try {
-            Method method = Thread.class.getDeclaredMethod("start0");
-            method.setAccessible(true);
-            return method;
-        } catch (NoSuchMethodException absent) {
-            throw JdkRewriter.lacks("java.lang.Thread.start0");
-        }
     }
 
     /** Runs a simulated pool worker on the calling thread. */
@@ -103,36 +88,6 @@ final class RealThread implements ExecutionThreads.Waiter {
     /** Records that the running thread has released a lock. */
     void released(Object lock) {
         owned.remove(lock);
-    }
-
-    /** Returns true if the thread holds a {@code java.util.concurrent} lock. */
-    boolean ownsLock() {
-        for (int i = owned.size() - 1; i >= 0; i--) {
-            if (ownerOf(owned.get(i)) != thread()) {
-                owned.remove(i);
-            }
-        }
-        return !owned.isEmpty();
-    }
-
-    /** Returns false if the thread's class may keep thread-local state in its fields, as Netty's threads do. */
-    boolean isPlain() {
-        return borrowed ? isOutermost() : thread().getClass() == Thread.class;
-    }
-
-    /** Lets the engine's loop run on this thread, as an observer that has other thread-local variables. */
-    void lendToEngine(ThreadRuntime runtime) {
-        ClassLoader ownLoader = thread().getContextClassLoader();
-        useLoader(runtime.loader);
-        swapLocals();
-        simulated.carrier.enter(runtime, null);
-        try {
-            StackBottom.ofLoan(runtime.world.threads()::runWhileWaiting);
-        } finally {
-            simulated.carrier.leave();
-            swapLocals();
-            useLoader(ownLoader);
-        }
     }
 
     private void passLocks(Thread from, Thread to) {
@@ -202,15 +157,29 @@ final class RealThread implements ExecutionThreads.Waiter {
     }
 
     @Override
+    public boolean mustBlock() {
+        return simulated.inWait;
+    }
+
+    @Override
+    public boolean isNew() {
+        return isApplicationThread() && ThreadInternals.isNew(thread());
+    }
+
+    @Override
+    public void beforeFirstTurn() {
+        restoreInterrupt();
+    }
+
+    @Override
+    public void start() {
+        ThreadInternals.start(thread());
+    }
+
+    @Override
     public void unblock(Runnable giveTurn) {
         Thread thread = thread();
-        if (isApplicationThread() && !started) {
-            started = true;
-            restoreInterrupt();
-            simulated.process.runtime.world.threads().started(thread);
-            giveTurn.run();
-            start(thread);
-        } else if (simulated.inWait) {
+        if (simulated.inWait) {
             Object lock = simulated.lock;
             synchronized (lock) {
                 giveTurn.run();
@@ -219,20 +188,6 @@ final class RealThread implements ExecutionThreads.Waiter {
         } else {
             giveTurn.run();
             UNSAFE.unpark(thread);
-        }
-    }
-
-    /** Does the part of {@link Thread#start} that creates the operating system thread. */
-    static void start(Thread thread) {
-        try {
-            START_METHOD.invoke(thread);
-        } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw (RuntimeException) e.getCause();
-        } catch (IllegalAccessException e) {
-            throw new AssertionError(e);
         }
     }
 }

@@ -23,7 +23,6 @@ import dev.heddle.jvm.spin.LoopAccessLimit;
 import dev.heddle.jvm.spin.WakeUp;
 import dev.heddle.jvm.stack.Frames;
 import dev.heddle.jvm.stack.SafePoints;
-import dev.heddle.jvm.stack.StackBottom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -162,9 +161,9 @@ public final class SimulatedThread {
         return carrier.thread;
     }
 
-    /** Returns the stack of this suspended thread, without the engine's frames if it has lent its real thread. */
+    /** Returns the stack of this suspended thread. */
     StackTraceElement[] stack() {
-        return StackBottom.withoutLoan(carrier.thread.getStackTrace());
+        return carrier.thread.getStackTrace();
     }
 
     /** Returns the application's line at which this suspended thread waits, or else the thread's name. */
@@ -549,9 +548,6 @@ public final class SimulatedThread {
                 pool.release();
             }
             runtime.deadlocks.check(this);
-            if (canLendThread()) {
-                real.lendToEngine(runtime);
-            }
             runtime.world.threads().suspend(real);
         } finally {
             carrier.enter(runtime, this);
@@ -562,13 +558,6 @@ public final class SimulatedThread {
         real.restoreInterrupt();
         requireAlive();
         returnTo(request);
-    }
-
-    /** Returns true if the engine can run on this suspended thread without seeing anything that belongs to it. */
-    private boolean canLendThread() {
-        boolean holdsLock = inWait || !locked.isEmpty() || real.ownsLock();
-        return state != State.PREEMPTED && !holdsLock && real.isPlain() && carrier.initializer() == null
-                && process.runtime.world.threads().canRunWhileWaiting();
     }
 
     /**

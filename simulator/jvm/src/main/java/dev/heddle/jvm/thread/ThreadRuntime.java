@@ -4,6 +4,9 @@ import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.world.BlockedJob;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.thread.Fiber;
+import dev.heddle.jvm.fiber.Fibers;
+import dev.heddle.jvm.fiber.ThreadInternals;
 import dev.heddle.jvm.rewriting.ObjectHeader;
 import dev.heddle.jvm.stack.StackBottom;
 import java.util.ArrayDeque;
@@ -48,11 +51,16 @@ public final class ThreadRuntime {
         this.world = world;
         this.loader = loader;
         port = world.port();
+        world.threads().useFibers(ThreadRuntime::newFiber);
     }
 
-    /** Returns the classes in this package whose initializers look up JDK fields. */
+    private static Fiber newFiber(Thread thread) {
+        return Unsimulated.call(() -> Fibers.create(thread));
+    }
+
+    /** Returns the classes for threads whose initializers look up JDK fields. */
     public static List<Class<?>> usersOfJdkFields() {
-        return List.of(Carrier.class, RealThread.class);
+        return List.of(Carrier.class, RealThread.class, ThreadInternals.class, Fibers.class);
     }
 
     /**

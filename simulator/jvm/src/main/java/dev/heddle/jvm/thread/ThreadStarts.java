@@ -2,6 +2,7 @@ package dev.heddle.jvm.thread;
 
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.thread.ExecutionThreads;
+import dev.heddle.jvm.fiber.ThreadInternals;
 import java.util.concurrent.ForkJoinWorkerThread;
 
 /** The rules for who may start a thread, and whether it becomes part of the simulation. */
@@ -12,12 +13,12 @@ public final class ThreadStarts {
     public static void start(Thread thread) {
         Carrier carrier = Carrier.current();
         if (carrier == null || isService(thread)) {
-            RealThread.start(thread);
+            ThreadInternals.start(thread);
             return;
         }
         if (carrier.running == null && carrier.runsSharedInitializer()) {
             // Such a thread outlives the execution, as its class does.
-            RealThread.start(thread);
+            ThreadInternals.start(thread);
             return;
         }
         if (SimulatedThread.on(thread) != null) {

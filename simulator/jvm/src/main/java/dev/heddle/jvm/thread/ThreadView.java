@@ -1,8 +1,10 @@
 package dev.heddle.jvm.thread;
 
+import dev.heddle.jvm.fiber.Fibers;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The simulated threads as the application sees them through the methods of {@link Thread}. */
@@ -42,6 +44,18 @@ public final class ThreadView {
             case BLOCKED -> Thread.State.BLOCKED;
             case ENDED -> Thread.State.TERMINATED;
         };
+    }
+
+    /** Returns the stack of a suspended fiber. Uses no lambda, for the sake of {@link Parking}. */
+    public static StackTraceElement[] stackOfFiber(Thread target) {
+        return Unsimulated.call(new StackOfFiber(target));
+    }
+
+    private record StackOfFiber(Thread thread) implements Supplier<StackTraceElement[]> {
+        @Override
+        public StackTraceElement[] get() {
+            return Fibers.stackOf(thread);
+        }
     }
 
     /** Returns the name of a thread. A worker has the name that a real pool thread would have. */

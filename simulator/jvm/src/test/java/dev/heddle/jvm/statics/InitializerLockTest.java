@@ -1,4 +1,4 @@
-package dev.heddle.jvm.rewriting;
+package dev.heddle.jvm.statics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

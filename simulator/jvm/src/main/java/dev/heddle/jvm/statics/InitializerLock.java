@@ -1,6 +1,7 @@
-package dev.heddle.jvm.rewriting;
+package dev.heddle.jvm.statics;
 
 import dev.heddle.harness.search.watchdog.Watchdog;
+import dev.heddle.jvm.fiber.Fibers;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -45,8 +46,8 @@ public final class InitializerLock {
     }
 
     public static InitializerLock of(ClassLoader loader) {
-        return ALL.computeIfAbsent(loader, unknown -> new InitializerLock(
-                IDLE_POLLS, thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId())));
+        return ALL.computeIfAbsent(loader, unknown -> new InitializerLock(IDLE_POLLS,
+                thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(Fibers.hostOf(thread).threadId())));
     }
 
     /**

@@ -1,0 +1,277 @@
+package dev.heddle.harness.world.thread;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The passing of the turn from one thread of an execution to the next.
+ *
+ * <p>If both are {@linkplain Fiber fibers}, the first leaves its host and the second takes its place, without a switch
+ * in the operating system. Any other thread blocks until its next turn, and so does a fiber that cannot leave its host.
+ * A spare host then runs the other fibers.
+ *
+ * <p>Only the thread that has the turn uses this object, except for {@link #running} and {@link #working}.
+ */
+final class Turns {
+    private final Fiber.Factory factory;
+    private final Function<Error, @Nullable Waiter> onError;
+    private final ThreadGroup group;
+    /** The live fibers by thread id. A thread as the key would get an identity hash, or run the application's code. */
+    private final Map<Long, Strand> strands = new HashMap<>();
+    private final Deque<Host> spareHosts = new ArrayDeque<>();
+    /** The hosts and the other threads that the operating system has started. */
+    private final List<Thread> started = new ArrayList<>();
+    private boolean hasFibers;
+    private volatile Thread running;
+    private volatile Thread working;
+    private volatile boolean isClosed;
+
+    /** A fiber and its place. */
+    private static final class Strand {
+        final Thread thread;
+        final Fiber fiber;
+        /** The host that the fiber runs on or blocks, or null while it is suspended. */
+        @Nullable
+        Host host;
+
+        Strand(Thread thread, Fiber fiber) {
+            this.thread = thread;
+            this.fiber = fiber;
+        }
+    }
+
+    /**
+     * Gives the first turn to the calling thread.
+     *
+     * @param onError receives the error with which a host has lost the turn, and returns the thread that goes on
+     */
+    Turns(Fiber.Factory factory, Function<Error, @Nullable Waiter> onError) {
+        this.factory = factory;
+        this.onError = onError;
+        running = Thread.currentThread();
+        working = running;
+        group = running.getThreadGroup();
+    }
+
+    /** Returns the thread that has the turn. */
+    Thread running() {
+        return running;
+    }
+
+    /** Returns the thread that has the turn, or its host if it is a fiber. */
+    Thread working() {
+        return working;
+    }
+
+    /** Returns the fiber's thread if the given thread is a host that runs one, or else the given thread. */
+    static Thread runningOn(Thread thread) {
+        return thread instanceof Host host ? host.guest : thread;
+    }
+
+    /** Returns true if any thread has become a fiber. */
+    boolean hasFibers() {
+        return hasFibers;
+    }
+
+    /** Returns a daemon that inherits neither the group nor the thread-local variables of the application. */
+    Thread newThread(Runnable code) {
+        Thread thread = new Thread(group, code, ExecutionThreads.NAME, 0, false);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** Gives the turn to another thread, and returns at the next turn of the calling thread. */
+    void switchTo(Waiter other, Waiter own) {
+        Strand self = strands.get(own.thread().threadId());
+        if (self != null && self.host != null && !own.mustBlock()) {
+            self.host.successor = other;
+            if (self.fiber.suspend()) {
+                return;
+            }
+        }
+        passOn(other);
+        awaitTurn(own);
+    }
+
+    /** Gives the turn to another thread, because the calling thread is ending. */
+    void leaveTo(Waiter other) {
+        Strand self = strands.get(Thread.currentThread().threadId());
+        if (self != null && self.host != null) {
+            self.host.successor = other;
+        } else {
+            passOn(other);
+        }
+    }
+
+    /** Lets the calling thread, which is not part of the execution, have the turn while it does some work. */
+    void runWithTurn(Runnable work) {
+        Thread stuck = running;
+        Thread stuckHost = working;
+        giveTurn(Thread.currentThread(), Thread.currentThread());
+        try {
+            work.run();
+        } finally {
+            giveTurn(stuck, stuckHost);
+        }
+    }
+
+    /** Ends the hosts, and waits until the operating system has ended all threads. */
+    void close() {
+        isClosed = true;
+        spareHosts.forEach(LockSupport::unpark);
+        started.forEach(Turns::join);
+    }
+
+    /** Gives the turn to a thread that cannot run on the calling one. */
+    private void passOn(Waiter other) {
+        Strand strand = strandOf(other);
+        if (strand == null || strand.host != null) {
+            wake(other, strand);
+            return;
+        }
+        Host host = spareHosts.poll();
+        if (host == null) {
+            host = new Host();
+            started.add(host);
+            host.start();
+        }
+        giveTurn(host, host);
+        host.assigned = strand;
+        LockSupport.unpark(host);
+    }
+
+    /** Returns the fiber of a thread, or null if it is none. A new thread becomes a fiber if it can. */
+    private @Nullable Strand strandOf(Waiter waiter) {
+        Thread thread = waiter.thread();
+        Strand known = strands.get(thread.threadId());
+        if (known != null || !waiter.isNew()) {
+            return known;
+        }
+        waiter.beforeFirstTurn();
+        Fiber fiber = factory.create(thread);
+        if (fiber == null) {
+            return null;
+        }
+        Strand strand = new Strand(thread, fiber);
+        strands.put(thread.threadId(), strand);
+        hasFibers = true;
+        return strand;
+    }
+
+    /** Gives the turn to a thread that is blocked in the operating system, or has to be started there. */
+    private void wake(Waiter other, @Nullable Strand strand) {
+        Thread thread = other.thread();
+        Thread host = strand == null || strand.host == null ? thread : strand.host;
+        if (strand == null && other.isNew()) {
+            started.add(thread);
+            giveTurn(thread, host);
+            other.start();
+        } else {
+            other.unblock(() -> giveTurn(thread, host));
+        }
+    }
+
+    private void giveTurn(Thread thread, Thread host) {
+        working = host;
+        running = thread;
+    }
+
+    private void awaitTurn(Waiter own) {
+        boolean interrupted = false;
+        while (running != Thread.currentThread()) {
+            try {
+                own.block();
+                interrupted |= Thread.interrupted();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void join(Thread thread) {
+        boolean interrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A thread that runs one fiber after another, for as long as they pass the turn among themselves. */
+    private final class Host extends Thread {
+        /** The fiber with which this host begins its next turn, or null. */
+        volatile @Nullable Strand assigned;
+        /** The thread of the fiber on this host, or else this host. */
+        volatile Thread guest = this;
+        /** The thread to which the fiber on this host passes the turn as it leaves, or null. */
+        @Nullable
+        Waiter successor;
+
+        Host() {
+            super(group, null, ExecutionThreads.NAME, 0, false);
+            setDaemon(true);
+        }
+
+        @Override
+        public void run() {
+            while (!isClosed) {
+                Strand first = assigned;
+                if (first == null) {
+                    LockSupport.park();
+                } else {
+                    assigned = null;
+                    runFrom(first);
+                }
+            }
+        }
+
+        private void runFrom(Strand first) {
+            Waiter next = runFiber(first);
+            while (next != null) {
+                Strand strand = strandOf(next);
+                if (strand == null || strand.host != null) {
+                    spareHosts.push(this);
+                    wake(next, strand);
+                    return;
+                }
+                next = runFiber(strand);
+            }
+        }
+
+        /** Runs a fiber until it leaves this host, and returns the thread whose turn is next. */
+        private @Nullable Waiter runFiber(Strand strand) {
+            successor = null;
+            strand.host = this;
+            guest = strand.thread;
+            running = strand.thread;
+            try {
+                boolean hasEnded = strand.fiber.resume();
+                if (hasEnded) {
+                    strands.remove(strand.thread.threadId());
+                }
+            } catch (RuntimeException | Error e) {
+                return onError.apply(new InternalError("cannot run a simulated thread", e));
+            } finally {
+                strand.host = null;
+                guest = this;
+            }
+            return successor != null ? successor
+                    : onError.apply(new InternalError("a simulated thread has ended without passing on its turn"));
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package dev.heddle.jvm.fiber;
+
+import dev.heddle.harness.world.thread.Fiber;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The choice of the threads that run as continuations, and what the JVM cannot tell about such threads. */
+public final class Fibers {
+    /** The system property that lets the operating system run all threads. */
+    public static final String REAL_THREADS = "heddle.realThreads";
+
+    /** The innermost frame of a thread that waits in the operating system. */
+    private static final StackTraceElement PARK =
+            new StackTraceElement(null, "java.base", null, "jdk.internal.misc.Unsafe", "park", null, -2);
+
+    /** False until the first fiber exists, so that a JDK without working fibers never loads their classes. */
+    private static volatile boolean areInUse;
+
+    private Fibers() {}
+
+    /** The verdict on this JVM, which is reached when the first thread needs it. */
+    private static final class Support {
+        static final boolean IS_GIVEN = !hasDebugger() && SelfTest.passes();
+
+        /** A debugger knows only the threads that the JVM has started. */
+        private static boolean hasDebugger() {
+            return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                    .anyMatch(option -> option.matches("-(agentlib:|agentpath:.*|Xrun)jdwp.*"));
+        }
+    }
+
+    /** Returns true if threads become fibers. Must be called outside of any simulation. */
+    public static boolean areEnabled() {
+        return !Boolean.getBoolean(REAL_THREADS) && Support.IS_GIVEN;
+    }
+
+    /**
+     * Returns a fiber for a new thread, or null if fibers are disabled or the thread needs a stack of its own size. Must
+     * be called outside of any simulation.
+     */
+    public static @Nullable Fiber create(Thread thread) {
+        if (!areEnabled() || ThreadInternals.hasOwnStackSize(thread)) {
+            return null;
+        }
+        areInUse = true;
+        return new ThreadFiber(thread);
+    }
+
+    private static @Nullable ThreadFiber fiberOf(Thread thread) {
+        return areInUse ? ThreadFiber.of(thread) : null;
+    }
+
+    /** Returns true for a fiber that has left its host. The JVM knows nothing about such a thread. */
+    public static boolean isSuspended(Thread thread) {
+        ThreadFiber fiber = fiberOf(thread);
+        return fiber != null && fiber.host() == null;
+    }
+
+    /** Returns the host that a fiber runs on or blocks, or else the given thread. */
+    public static Thread hostOf(Thread thread) {
+        ThreadFiber fiber = fiberOf(thread);
+        return fiber == null ? thread : Objects.requireNonNullElse(fiber.host(), thread);
+    }
+
+    /** Returns the stack of a {@linkplain #isSuspended suspended} fiber. Must be called outside of any simulation. */
+    public static StackTraceElement[] stackOf(Thread suspended) {
+        StackTraceElement[] frames = Objects.requireNonNull(fiberOf(suspended)).continuation().stackTrace();
+        StackTraceElement[] parked = new StackTraceElement[frames.length + 1];
+        parked[0] = PARK;
+        System.arraycopy(frames, 0, parked, 1, frames.length);
+        return parked;
+    }
+
+    /** Returns the objects whose monitors a {@linkplain #isSuspended suspended} fiber holds. */
+    public static List<Object> monitorsOf(Thread suspended) {
+        return Objects.requireNonNull(fiberOf(suspended)).continuation().monitors();
+    }
+
+    /** Returns true for the class of the frame that calls a fiber's thread. Its callers belong to the host. */
+    public static boolean isBottom(String className) {
+        return className.equals(ThreadLife.class.getName());
+    }
+}
