@@ -3,13 +3,19 @@ package dev.heddle.programs;
 import static dev.heddle.jvm.testing.Simulation.note;
 import static dev.heddle.jvm.testing.Simulation.noteTime;
 import static dev.heddle.jvm.testing.Simulation.start;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import dev.heddle.jvm.testing.Simulation.Program;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.List;
@@ -39,6 +45,47 @@ class JdkMonitorTest {
                 noteTime("returned");
             })));
         }
+    }
+
+    /** A stream whose first write takes two seconds. */
+    private static final class SlowStream extends OutputStream {
+        private boolean hasWaited;
+
+        @Override
+        public void write(int value) throws IOException {
+            try {
+                if (!hasWaited) {
+                    hasWaited = true;
+                    Thread.sleep(2_000);
+                }
+            } catch (InterruptedException e) {
+                throw new IOException(e);
+            }
+        }
+    }
+
+    @Test
+    void aThreadWaitsForTheLockOfAStream() {
+        for (Function<OutputStream, Program> writing : List.<Function<OutputStream, Program>>of(
+                slow -> new PrintWriter(slow, true, UTF_8)::println,
+                slow -> new PrintStream(slow, true, UTF_8)::println,
+                slow -> writingTo(new BufferedOutputStream(slow)),
+                slow -> writingTo(new DataOutputStream(slow)))) {
+            assertEquals(Set.of("returned at 2s"), transcripts(new Simulation(() -> {
+                Program write = writing.apply(new SlowStream());
+                start("holder", write);
+                Thread.sleep(1_000);
+                write.run();
+                noteTime("returned");
+            })));
+        }
+    }
+
+    private static Program writingTo(OutputStream stream) {
+        return () -> {
+            stream.write(1);
+            stream.flush();
+        };
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.regex.Pattern;
 
 /**
  * The threads of one dispatcher. Each process has its own, even if several nodes share the dispatcher.
@@ -23,6 +24,10 @@ import java.util.concurrent.ThreadPoolExecutor;
  * So does the executor of a pinned dispatcher, because its actor may rely on always running on the same thread.
  */
 public final class DispatcherThreads {
+    /** Matches the factories of the library's own executors. That of virtual threads is an anonymous class. */
+    private static final Pattern USUAL_FACTORY = Pattern
+            .compile(".*[.$]((ForkJoin|ThreadPool)ExecutorServiceFactory|VirtualThreadExecutorConfigurator\\$.*)");
+
     private final MessageDispatcher dispatcher;
     private final boolean fullNames;
     private Threads[] byNode = {};
@@ -59,20 +64,26 @@ public final class DispatcherThreads {
     }
 
     private ExecutorChoice choose(ExecutorServiceDelegate configured) {
-        String factory = Internals.read(configured, "factory").getClass().getSimpleName();
-        if (dispatcher instanceof PinnedDispatcher || !factory.matches("(ForkJoin|ThreadPool)ExecutorServiceFactory")) {
+        String factory = Internals.read(configured, "factory").getClass().getName();
+        if (dispatcher instanceof PinnedDispatcher || !USUAL_FACTORY.matcher(factory).matches()) {
             return new RealExecutor(configured);
         }
         // These executors start no thread before their first task.
         ExecutorService real = configured.executor();
-        boolean compensates = real instanceof ForkJoinPool;
         if (real instanceof ForkJoinPool pool) {
-            return new SimulatedPool(new WorkerPool.Kind(name(), pool.getParallelism(), compensates));
+            return simulated(pool.getParallelism(), WorkerPool.Style.FORK_JOIN);
         }
         if (real instanceof ThreadPoolExecutor pool && hasUnboundedQueue(pool)) {
-            return new SimulatedPool(new WorkerPool.Kind(name(), Math.max(1, pool.getCorePoolSize()), compensates));
+            return simulated(Math.max(1, pool.getCorePoolSize()), WorkerPool.Style.FIXED);
+        }
+        if (real.getClass().getSimpleName().equals("VirtualizedExecutorService")) {
+            return simulated(Integer.MAX_VALUE, WorkerPool.Style.VIRTUAL);
         }
         return new RealExecutor(configured);
+    }
+
+    private ExecutorChoice simulated(int size, WorkerPool.Style style) {
+        return new SimulatedPool(new WorkerPool.Kind(name(), size, style));
     }
 
     /** Returns true if a pool never rejects a task, and so never grows beyond its core size. */
@@ -82,7 +93,7 @@ public final class DispatcherThreads {
 
     /** Returns true if a simulated pool stands for a fork-join pool. */
     boolean isForkJoin() {
-        return choice() instanceof SimulatedPool simulated && simulated.kind.compensates();
+        return choice() instanceof SimulatedPool simulated && simulated.kind.style() == WorkerPool.Style.FORK_JOIN;
     }
 
     /** Returns the thread name prefix. */

@@ -2,6 +2,7 @@ package dev.heddle.jvm.concurrent;
 
 import dev.heddle.jvm.fiber.Fibers;
 import dev.heddle.jvm.fiber.ThreadInternals;
+import dev.heddle.jvm.fiber.VirtualThreads;
 import dev.heddle.jvm.lang.Instructions;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
@@ -10,12 +11,10 @@ import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.jvm.thread.ThreadStarts;
 import dev.heddle.jvm.thread.ThreadView;
 import dev.heddle.jvm.thread.ThreadWaits;
+import dev.heddle.jvm.thread.Unsimulated;
 
 /** The thread lifecycle: start, interruption and termination, and the properties that other threads can see. */
 public final class ThreadCalls {
-    /** The flag of the same name in {@link Thread}. */
-    private static final int NO_INHERIT_THREAD_LOCALS = 1 << 2;
-
     private ThreadCalls() {}
 
     /** Waits for a thread's monitor before the call, because the body of a synchronized method would be too late. */
@@ -40,12 +39,15 @@ public final class ThreadCalls {
         ThreadStarts.start(thread);
     }
 
-    @Intercept.BeforeBody("java.lang.Thread.exit")
-    public static void beforeExit() {
+    public static boolean beginsExit() {
         SimulatedThread thread = SimulatedThread.current();
-        if (thread != null) {
-            thread.process().threads().exit(thread);
-        }
+        return thread != null && !thread.isExiting();
+    }
+
+    @Intercept.Body(value = "java.lang.Thread.exit", when = "beginsExit")
+    public static void exit() {
+        SimulatedThread thread = SimulatedThread.current();
+        thread.process().threads().exit(thread);
     }
 
     /**
@@ -162,23 +164,15 @@ public final class ThreadCalls {
         return SimulatedProcess.of(carrier).statics().threadId(isWorker ? thread : target);
     }
 
-    /**
-     * Creates an ordinary thread in place of a virtual thread. That is enough, because only one thread runs at a time.
-     */
+    /** Ignores the scheduler, because the engine chooses which thread runs. */
     @Intercept.Body("java.lang.ThreadBuilders.newVirtualThread")
     public static Thread newVirtualThread(Object scheduler, String name, int characteristics, Runnable task) {
-        return new Virtual(task, name == null ? "" : name, (characteristics & NO_INHERIT_THREAD_LOCALS) == 0);
+        Unsimulated.run(VirtualThreads::prepare);
+        return VirtualThreads.create(name, characteristics, task);
     }
 
     @Intercept.Call(value = "java.lang.Thread.isVirtual", by = Intercept.Callers.CODE_UNDER_TEST)
-    public static boolean isVirtual(Thread thread) {
-        return thread instanceof Virtual || thread.isVirtual();
-    }
-
-    private static final class Virtual extends Thread {
-        Virtual(Runnable task, String name, boolean inheritsThreadLocals) {
-            super(null, task, name, 0, inheritsThreadLocals);
-            setDaemon(true);
-        }
+    public static boolean isVirtual(Thread target) {
+        return ThreadView.isVirtual(target);
     }
 }

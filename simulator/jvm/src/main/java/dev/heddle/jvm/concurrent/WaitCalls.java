@@ -1,5 +1,6 @@
 package dev.heddle.jvm.concurrent;
 
+import dev.heddle.jvm.fiber.VirtualThreads;
 import dev.heddle.jvm.lang.Instructions;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
@@ -10,6 +11,9 @@ import dev.heddle.jvm.thread.Parking;
 import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.jvm.thread.Spinning;
 import dev.heddle.jvm.thread.ThreadWaits;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractQueuedLongSynchronizer;
@@ -42,6 +46,39 @@ public final class WaitCalls {
             return TimeUnit.MILLISECONDS.toNanos(time) - SimulatedProcess.of(thread).machine().wallNanos();
         }
         return time == 0 ? SimulatedThread.FOREVER : time;
+    }
+
+    @Intercept.Body(VirtualThreads.BOUND_CLASS + ".park")
+    public static void parkVirtual() {
+        park(null, false, 0);
+    }
+
+    @Intercept.Body(VirtualThreads.BOUND_CLASS + ".parkNanos")
+    public static void parkVirtual(Object thread, long nanos) {
+        // For this method, 0 does not mean forever.
+        park(null, false, nanos > 0 ? nanos : -1);
+    }
+
+    @Intercept.Body(VirtualThreads.BOUND_CLASS + ".unpark")
+    public static void unparkVirtual(Object target) {
+        Parking.unpark((Thread) target);
+    }
+
+    /** Waits for the monitor of a stream before the call, because the body of a synchronized method is too late. */
+    @Intercept.BeforeCall({"java.io.InputStream.read", "java.io.InputStream.skip", "java.io.InputStream.available",
+        "java.io.OutputStream.write"})
+    public static void beforeTransfer(Object stream) {
+        if (stream instanceof BufferedInputStream || stream instanceof BufferedOutputStream
+                || stream instanceof DataOutputStream) {
+            Instructions.enterStream(stream);
+        }
+    }
+
+    @Intercept.BeforeCall({"java.io.OutputStream.flush", "java.io.FilterOutputStream.flush"})
+    public static void beforeFlush(Object stream) {
+        if (stream instanceof BufferedOutputStream) {
+            Instructions.enterStream(stream);
+        }
     }
 
     @Intercept.BeforeBody("java.util.concurrent.locks.AbstractOwnableSynchronizer.setExclusiveOwnerThread")

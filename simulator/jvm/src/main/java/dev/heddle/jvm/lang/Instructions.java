@@ -64,8 +64,28 @@ public final class Instructions {
             }
             ThreadWaits.enterMonitor(thread, lock);
             IdentityHashes.beforeLocking(lock);
-        } else if (carrier.runtime().holderOf(lock) != null) {
-            throw new LockedStateException(carrier.runtime().holderOf(lock).owner());
+        } else {
+            requireFree(carrier, lock);
+        }
+    }
+
+    /** Like {@link #enterMonitor}, for the lock of one of the JDK's streams. It uses up no identity hash. */
+    public static void enterStream(Object lock) {
+        Carrier carrier = Carrier.current();
+        if (carrier == null || lock == null) {
+            return;
+        }
+        if (carrier.running() != null) {
+            ThreadWaits.enterMonitor(carrier.running(), lock);
+        } else {
+            requireFree(carrier, lock);
+        }
+    }
+
+    private static void requireFree(Carrier observer, Object lock) {
+        SimulatedThread holder = observer.runtime().holderOf(lock);
+        if (holder != null) {
+            throw new LockedStateException(holder.owner());
         }
     }
 

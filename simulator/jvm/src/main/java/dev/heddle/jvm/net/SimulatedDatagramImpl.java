@@ -72,7 +72,12 @@ final class SimulatedDatagramImpl extends DatagramSocketImpl {
 
     @Override
     protected int peekData(DatagramPacket packet) throws IOException {
-        state.awaitUninterruptibly(state::isReadable, timeoutMillis, "Receive");
+        try {
+            state.awaitOrThrow(state::isReadable, timeoutMillis, "Receive");
+        } catch (SocketState.Interrupted interrupted) {
+            close();
+            throw interrupted.asClosed();
+        }
         Datagram next = state.received.element();
         int length = Math.min(next.data().length, Memory.UNSAFE.getInt(packet, CAPACITY));
         System.arraycopy(next.data(), 0, packet.getData(), packet.getOffset(), length);

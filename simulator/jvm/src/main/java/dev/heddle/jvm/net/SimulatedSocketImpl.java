@@ -56,7 +56,7 @@ final class SimulatedSocketImpl extends SocketImpl {
 
     @Override
     protected void accept(SocketImpl into) throws IOException {
-        state.awaitUninterruptibly(state::canAccept, timeoutMillis, "Accept");
+        state.awaitOrThrow(state::canAccept, timeoutMillis, "Accept");
         state.accept(((SimulatedSocketImpl) into).state);
     }
 
@@ -79,12 +79,12 @@ final class SimulatedSocketImpl extends SocketImpl {
         state.requireOpen();
         state.connect(target);
         try {
-            state.awaitUninterruptibly(state.connection::isSettled, millis, "Connect");
+            state.awaitOrThrow(state.connection::isSettled, millis, "Connect");
             state.requireEstablished();
         } catch (IOException failed) {
             // The JDK releases the descriptor too, and clients such as HttpURLConnection rely on that.
             close();
-            throw failed;
+            throw failed instanceof SocketState.Interrupted interrupted ? interrupted.asClosed() : failed;
         }
     }
 
@@ -96,7 +96,7 @@ final class SimulatedSocketImpl extends SocketImpl {
                 if (atEnd) {
                     return -1;
                 }
-                state.awaitUninterruptibly(state.connection::isReadable, timeoutMillis, "Read");
+                state.awaitOrThrow(state.connection::isReadable, timeoutMillis, "Read");
                 int count = state.connection.read(into);
                 atEnd = count < 0;
                 return count;
@@ -115,7 +115,7 @@ final class SimulatedSocketImpl extends SocketImpl {
             @Override
             void write(ByteBuffer from) throws IOException {
                 while (from.hasRemaining()) {
-                    state.awaitUninterruptibly(state.connection::isWritable, 0, "Write");
+                    state.awaitOrThrow(state.connection::isWritable, 0, "Write");
                     state.connection.write(from);
                 }
             }

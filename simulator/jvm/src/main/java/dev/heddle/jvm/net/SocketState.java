@@ -2,6 +2,7 @@ package dev.heddle.jvm.net;
 
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -68,9 +69,30 @@ class SocketState {
     }
 
     /**
-     * Waits like a real socket, which ignores interrupts, and throws if it is closed. A timeout of 0 means no timeout.
+     * Waits like a real socket, and throws if it is closed. A timeout of 0 means no timeout.
+     *
+     * @throws Interrupted if the caller is a virtual thread, and is interrupted. Other threads ignore interrupts.
      */
-    void awaitUninterruptibly(BooleanSupplier condition, int millis, String operation) throws IOException {
+    void awaitOrThrow(BooleanSupplier condition, int millis, String operation) throws IOException {
+        if (Thread.currentThread().isVirtual()) {
+            if (!await(condition, millis)) {
+                throw Thread.currentThread().isInterrupted() ? new Interrupted() : timeout(operation, millis);
+            }
+            requireOpen();
+        } else {
+            awaitUninterruptibly(condition, millis, operation);
+        }
+    }
+
+    /** The exception after which the JDK's sockets close themselves in a read, a write or an accept. */
+    static final class Interrupted extends InterruptedIOException {
+        /** Returns what the caller gets from the socket that has closed itself. */
+        SocketException asClosed() {
+            return new SocketException("Closed by interrupt");
+        }
+    }
+
+    private void awaitUninterruptibly(BooleanSupplier condition, int millis, String operation) throws IOException {
         boolean interrupted = Thread.interrupted();
         try {
             while (!await(condition, millis)) {

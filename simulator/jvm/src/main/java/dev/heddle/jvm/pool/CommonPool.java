@@ -2,11 +2,14 @@ package dev.heddle.jvm.pool;
 
 import dev.heddle.jvm.process.SimulatedMachine;
 import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.WaitingThreads;
 import dev.heddle.jvm.thread.WorkerPool;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The {@link ForkJoinPool#commonPool} of one process. Plain tasks, such as those of a {@link CompletableFuture}, go to
@@ -20,6 +23,7 @@ public final class CommonPool extends ForkJoinPool {
 
     private final SimulatedProcess process;
     private final Pool plain;
+    private final WaitingThreads awaitingQuiescence = new WaitingThreads();
     /** The factory that the system properties name, or null. */
     private final ForkJoinWorkerThreadFactory configuredFactory;
 
@@ -31,8 +35,8 @@ public final class CommonPool extends ForkJoinPool {
         process.statics().giveBack("ForkJoinPool");
         this.process = process;
         this.configuredFactory = configuredFactory;
-        boolean compensates = true;
-        plain = new Pool(process, new WorkerPool.Kind(NAME, PARALLELISM, compensates));
+        plain = new Pool(process, new WorkerPool.Kind(NAME, PARALLELISM, WorkerPool.Style.COMMON));
+        plain.onRelease(awaitingQuiescence::signal);
     }
 
     /** Returns the pool of a process, and creates it on first use. */
@@ -87,9 +91,64 @@ public final class CommonPool extends ForkJoinPool {
         }
     }
 
+    /** Returns true if the calling thread runs a plain task of a common pool. */
+    public static boolean runsPlainTask() {
+        SimulatedThread caller = SimulatedThread.current();
+        return caller != null && caller.pool() != null && caller.pool().kind().style() == WorkerPool.Style.COMMON;
+    }
+
+    @Override
+    public boolean isQuiescent() {
+        return plainTasksOfOthers() == 0 && super.isQuiescent();
+    }
+
+    @Override
+    public boolean awaitQuiescence(long timeout, TimeUnit unit) {
+        if (SimulatedThread.current() == null) {
+            return isQuiescent();
+        }
+        long startNanos = process.clockNanos();
+        long nanos = unit.toNanos(timeout);
+        // The JDK's method ignores interrupts.
+        boolean interrupted = Thread.interrupted();
+        try {
+            while (plainTasksOfOthers() > 0 && process.clockNanos() - startNanos < nanos) {
+                awaitingQuiescence.await(() -> plainTasksOfOthers() == 0, nanos - (process.clockNanos() - startNanos));
+                interrupted |= Thread.interrupted();
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+        long leftNanos = nanos - (process.clockNanos() - startNanos);
+        return plainTasksOfOthers() == 0 && super.awaitQuiescence(leftNanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Returns the number of plain tasks that have not ended, except for the caller's own. */
+    private int plainTasksOfOthers() {
+        SimulatedThread caller = SimulatedThread.current();
+        return plain.jobCount() - (caller != null && caller.pool() == plain ? 1 : 0);
+    }
+
+    /** Waits for quiescence, because the common pool never terminates. */
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
+        awaitQuiescence(timeout, unit);
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return false;
+    }
+
     @Override
     public void shutdown() {
         // The common pool cannot be shut down.
+    }
+
+    @Override
+    public void close() {
+        // Nor can it be closed.
     }
 
     @Override

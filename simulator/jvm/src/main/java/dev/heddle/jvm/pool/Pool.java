@@ -21,8 +21,8 @@ import java.util.concurrent.Executor;
  * A pool with a fixed number of threads. Jobs get a thread in arrival order, and the engine chooses among
  * those that have one.
  *
- * <p>This class imitates the JDK's pools instead of using them, because a job that runs on the engine's thread is a
- * hundred times as fast as one that needs a thread switch.
+ * <p>This class imitates the JDK's pools instead of using them, because each job is then a step with the name of
+ * its actor, which a schedule can choose, and which needs no thread switch.
  */
 public final class Pool implements Executor, WorkerPool {
     private final SimulatedProcess process;
@@ -32,6 +32,7 @@ public final class Pool implements Executor, WorkerPool {
     private final Deque<Job> waiting = new ArrayDeque<>();
     /** The number of threads that are running a job, are suspended in one, or are reserved for one. */
     private int taken;
+    private Runnable onRelease = () -> {};
 
     public Pool(SimulatedProcess process, Kind kind) {
         this.process = process;
@@ -62,6 +63,18 @@ public final class Pool implements Executor, WorkerPool {
     @Override
     public boolean hasWaitingJobCausedBy(Pending cause) {
         return waiting.stream().anyMatch(job -> job.next().isCausedBy(cause));
+    }
+
+    /** Returns the number of jobs that have not ended. */
+    int jobCount() {
+        long replaced = process.runtime().suspended().stream()
+                .filter(thread -> thread.pool() == this && thread.isReplaced()).count();
+        return taken + waiting.size() + (int) replaced;
+    }
+
+    /** Sets the code that runs each time a thread becomes free. */
+    void onRelease(Runnable listener) {
+        onRelease = listener;
     }
 
     /** Returns true if a new job would get a thread immediately. */
@@ -198,6 +211,7 @@ public final class Pool implements Executor, WorkerPool {
             port.log().notes().complete(this, waiting.element());
             offer(waiting.remove());
         }
+        onRelease.run();
     }
 
     @Override

@@ -46,8 +46,10 @@ final class CallSites implements Opcodes {
             } else if (instruction.getOpcode() == GETSTATIC && classes != null) {
                 replaceRead(method, (FieldInsnNode) instruction);
             } else if (instruction.getOpcode() == MONITORENTER) {
-                method.instructions.insertBefore(instruction,
-                        Code.of(new InsnNode(DUP), calls.apply(handlers.get(Handlers.Fixed.ENTER_MONITOR))));
+                Handlers.Fixed enter =
+                        JdkRewriter.isStream(type.name) ? Handlers.Fixed.ENTER_STREAM : Handlers.Fixed.ENTER_MONITOR;
+                method.instructions.insertBefore(
+                        instruction, Code.of(new InsnNode(DUP), calls.apply(handlers.get(enter))));
             }
         }
     }

@@ -28,6 +28,7 @@ public final class Handlers {
     enum Fixed {
         IS_SIMULATED("isSimulated"),
         ENTER_MONITOR("enterMonitor"),
+        ENTER_STREAM("enterStream"),
         LOCK_OF("lockOf"),
         ENUM_CONSTANT("enumConstant"),
         NAME_CONSTANT("nameConstant"),

@@ -51,6 +51,13 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             "java/util/JapaneseImperialCalendar", "javax/management/remote/JMXConnectionNotification",
             "com/sun/jmx/interceptor/DefaultMBeanServerInterceptor", "com/sun/security/sasl/CramMD5Server",
             "java/lang/ThreadLocal", "jdk/internal/misc/ThreadFlock", "sun/security/provider/certpath/OCSPResponse");
+    /** The streams that hold a lock while they call another stream, which may wait, and the callers of such streams. */
+    private static final Set<String> STREAMS = Set.of(
+            "java/io/BufferedInputStream", "java/io/BufferedOutputStream", "java/io/BufferedReader",
+            "java/io/BufferedWriter", "java/io/DataInputStream", "java/io/DataOutputStream",
+            "java/io/FilterInputStream", "java/io/FilterOutputStream", "java/io/InputStream",
+            "java/io/LineNumberReader", "java/io/PrintStream", "java/io/PrintWriter", "java/io/PushbackReader",
+            "java/io/Reader", "java/io/Writer", "sun/nio/cs/StreamDecoder", "sun/nio/cs/StreamEncoder");
 
     /**
      * The classes that call an {@linkplain Intercept.Native intercepted native method} of another class, including
@@ -258,7 +265,12 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     }
 
     static boolean isCaller(String name) {
-        return INTERCEPTED_CLASSES.contains(outermost(name)) || INTERCEPTED_PACKAGES.contains(packageOf(name));
+        return INTERCEPTED_CLASSES.contains(outermost(name)) || INTERCEPTED_PACKAGES.contains(packageOf(name))
+                || isStream(name);
+    }
+
+    static boolean isStream(String name) {
+        return STREAMS.contains(name);
     }
 
     private static String packageOf(String name) {

@@ -6,6 +6,7 @@ import dev.heddle.harness.world.call.CallStack;
 import dev.heddle.harness.world.call.CallingTool;
 import dev.heddle.harness.world.log.LogLine;
 import dev.heddle.harness.world.log.Note;
+import dev.heddle.jvm.fiber.VirtualThreads;
 import dev.heddle.jvm.lines.Literals;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
 public final class ApplicationFrames {
     /** The JDK classes that pass a spurious wake-up on to their caller. */
     private static final Set<String> WAITS_ONCE =
-            Set.of("java.lang.HeddleBridge", LockSupport.class.getName(), TimeUnit.class.getName());
+            Set.of("java.lang.HeddleBridge", LockSupport.class.getName(), TimeUnit.class.getName(),
+                    "java.lang.System$1", VirtualThreads.BOUND_CLASS);
     /** The methods that return random bytes. Those become ids and salts, and are hardly used to choose. */
     private static final Set<String> RANDOM_BYTES = Set.of("randomUUID", "nextBytes", "generateSeed");
     /** The number of a library's methods that an explanation names for one operation. */

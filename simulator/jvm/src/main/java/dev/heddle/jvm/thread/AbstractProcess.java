@@ -245,7 +245,7 @@ public abstract class AbstractProcess {
     }
 
     /** Returns the reading of the clock that measures sleeps and timeouts. */
-    long clockNanos() {
+    public long clockNanos() {
         return clock().monotonicNanos(runtime.port.nowNanos());
     }
 

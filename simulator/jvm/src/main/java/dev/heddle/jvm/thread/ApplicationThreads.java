@@ -5,6 +5,7 @@ import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.delivery.NamedTask;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.HookError;
+import dev.heddle.jvm.fiber.ThreadInternals;
 import dev.heddle.jvm.rewriting.ObjectHeader;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.stack.Frames;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The threads that the application has started in one process. Unlike {@link Workers}, each has a real thread. */
+/** The threads that the application has started in one process. Unlike {@link Workers}, each has its own object. */
 public final class ApplicationThreads {
 
     private final AbstractProcess process;
@@ -100,6 +101,7 @@ public final class ApplicationThreads {
     public void exit(SimulatedThread thread) {
         assert liveCount > 0 : "more threads have ended than have started";
         try {
+            runExitOfJdk(thread);
             runtime.runDeferred();
         } catch (HookError error) {
             runtime.world.threads().fail(error);
@@ -115,6 +117,18 @@ public final class ApplicationThreads {
         thread.carrier.running = null;
         thread.carrier.runtime = null;
         runtime.world.threads().leave();
+    }
+
+    /** Lets the JDK close the thread's scopes and tell its container, whose owner may be waiting for it. */
+    private static void runExitOfJdk(SimulatedThread thread) {
+        thread.isExiting = true;
+        try {
+            ThreadInternals.exit(thread.carrier.thread);
+        } catch (HookError error) {
+            throw error;
+        } catch (RuntimeException | Error ignored) {
+            // The JVM ignores these too. One of them is the crash of the node.
+        }
     }
 
     /** Discards all threads when the process ends. */

@@ -60,6 +60,8 @@ public final class SimulatedThread {
     /** True while a worker runs a submitted task. */
     private boolean inTask;
     State state = State.NEW;
+    /** True once the thread's code has returned, and the JDK releases what it holds. */
+    boolean isExiting;
     /** The object that the thread is parked on, or null. */
     Object blocker;
     /** The object whose intrinsic lock the thread needs in order to continue, or null. */
@@ -128,6 +130,10 @@ public final class SimulatedThread {
 
     public boolean hasEnded() {
         return state == State.ENDED;
+    }
+
+    public boolean isExiting() {
+        return isExiting;
     }
 
     public AbstractProcess process() {
@@ -209,6 +215,11 @@ public final class SimulatedThread {
     /** Returns the pool of a worker, or null. */
     public WorkerPool pool() {
         return pool;
+    }
+
+    /** Returns true if the pool has added another thread in place of this suspended one. */
+    public boolean isReplaced() {
+        return replaced;
     }
 
     /** Runs a task that was submitted to this worker's pool. */
@@ -543,7 +554,8 @@ public final class SimulatedThread {
             interrupted = Thread.interrupted();
             runtime.locks.suspended(this);
             runtime.suspended.add(this);
-            replaced = pool != null && state != State.PREEMPTED && pool.kind().compensates() && Frames.isManaged();
+            replaced = pool != null && state != State.PREEMPTED && pool.kind().style().compensates()
+                    && Frames.isManaged();
             if (replaced) {
                 pool.release();
             }

@@ -24,12 +24,24 @@ public final class ThreadView {
     }
 
     /**
-     * Returns false for a worker, which represents the main thread or a pool thread. The threads that a worker
-     * creates inherit this value, so they are not daemons either.
+     * Returns false for a worker that represents the main thread or the thread of a dispatcher. The threads that a
+     * worker creates inherit this value.
      */
     public static boolean isDaemon(Thread target) {
         SimulatedThread thread = Carrier.current() == null ? null : SimulatedThread.on(target);
-        return target.isDaemon() && (thread == null || thread.isApplicationThread());
+        if (thread == null || thread.isApplicationThread()) {
+            return target.isDaemon();
+        }
+        return thread.pool != null && thread.pool.kind().style().hasDaemons();
+    }
+
+    /** Returns true for a virtual thread, and for a worker that represents one. */
+    public static boolean isVirtual(Thread target) {
+        SimulatedThread thread = Carrier.current() == null ? null : SimulatedThread.on(target);
+        if (thread == null || thread.isApplicationThread()) {
+            return target.isVirtual();
+        }
+        return thread.pool != null && thread.pool.kind().style() == WorkerPool.Style.VIRTUAL;
     }
 
     /** Returns the state of a real thread that a simulated thread occupies. */
@@ -76,7 +88,7 @@ public final class ThreadView {
 
     /**
      * Returns the busy workers sorted by name, followed by the application's threads in start order. An
-     * idle worker has no {@link Thread}. An observer sees only itself.
+     * idle worker has no {@link Thread}, and the JDK lists no virtual thread. An observer sees only itself.
      */
     public static List<Thread> liveIn(AbstractProcess process) {
         SimulatedThread caller = SimulatedThread.current();
@@ -89,6 +101,6 @@ public final class ThreadView {
         // A worker may run nested inside another thread's code. Only the innermost one occupies the real thread.
         return Stream.concat(workers, process.threads.live())
                 .filter(thread -> thread.state != SimulatedThread.State.ENDED && thread.carrier.mounted == thread)
-                .map(thread -> thread.carrier.thread).toList();
+                .map(thread -> thread.carrier.thread).filter(thread -> !isVirtual(thread)).toList();
     }
 }

@@ -12,10 +12,30 @@ public interface WorkerPool {
      * The configuration of a pool.
      *
      * @param name the thread name prefix
-     * @param compensates true if the pool adds a thread for each thread that blocks through
-     *     {@link ForkJoinPool#managedBlock} or Scala's {@code blocking}, as a fork-join pool does
      */
-    record Kind(String name, int size, boolean compensates) {}
+    record Kind(String name, int size, Style style) {}
+
+    /** The executors that a pool can stand for. */
+    enum Style {
+        FIXED,
+        FORK_JOIN,
+        /** The {@link ForkJoinPool#commonPool}. */
+        COMMON,
+        /** An executor that starts a virtual thread for each job. */
+        VIRTUAL;
+
+        /**
+         * Returns true if the pool adds a thread for each thread that blocks through {@link ForkJoinPool#managedBlock}
+         * or Scala's {@code blocking}.
+         */
+        public boolean compensates() {
+            return this == FORK_JOIN || this == COMMON;
+        }
+
+        boolean hasDaemons() {
+            return this == COMMON || this == VIRTUAL;
+        }
+    }
 
     /** The step that runs a task submitted to a pool. */
     final class Submitted extends NamedTask {

@@ -91,7 +91,10 @@ public final class Workers {
             }
         } finally {
             worker.unmount();
-            idle.push(worker);
+            // A virtual thread ends with its job, and so do its thread-local variables.
+            if (pool == null || pool.kind().style() != WorkerPool.Style.VIRTUAL) {
+                idle.push(worker);
+            }
             assert idle.size() <= count : "a worker has been given back twice";
         }
     }

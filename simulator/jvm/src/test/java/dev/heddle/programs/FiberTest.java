@@ -1,0 +1,196 @@
+package dev.heddle.programs;
+
+import static dev.heddle.jvm.testing.Simulation.note;
+import static dev.heddle.jvm.testing.Simulation.noteTime;
+import static dev.heddle.jvm.testing.Simulation.start;
+import static dev.heddle.jvm.testing.Simulation.unchecked;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.jvm.fiber.Fibers;
+import dev.heddle.jvm.testing.Rewritten;
+import dev.heddle.jvm.testing.Simulation;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.concurrent.ForkJoinPool;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The cases in which a continuation cannot yield, or could differ from a thread. Both kinds must behave alike. */
+@ExtendWith(Rewritten.class)
+class FiberTest {
+    private int depth;
+
+    private static String onBothKinds(Simulation simulation) {
+        String ofFibers = simulation.transcript();
+        System.setProperty(Fibers.REAL_THREADS, "true");
+        try {
+            assertEquals(ofFibers, simulation.transcript());
+        } finally {
+            System.clearProperty(Fibers.REAL_THREADS);
+        }
+        return ofFibers;
+    }
+
+    private static String onBothKinds(Simulation.Program main) {
+        return onBothKinds(new Simulation(main));
+    }
+
+    @Test
+    void theOperatingSystemStartsNoThreadForASimulatedOne() {
+        long before = ManagementFactory.getThreadMXBean().getTotalStartedThreadCount();
+        new Simulation(() -> {
+            for (int i = 0; i < 1_000; i++) {
+                start("sleeper", () -> Thread.sleep(1_000));
+            }
+        }).transcripts(1);
+        long started = ManagementFactory.getThreadMXBean().getTotalStartedThreadCount() - before;
+        assertTrue(started < 100, started + " threads were started");
+    }
+
+    private static final class Labelled extends Thread {
+        private final String label;
+
+        Labelled(String label, Runnable code) {
+            super(code);
+            this.label = label;
+        }
+    }
+
+    @Test
+    void aSubclassIsTheCurrentThreadAndKeepsItsMonitor() {
+        assertEquals("a true at 1s\nb true at 2s", onBothKinds(() -> {
+            Object lock = new Object();
+            for (String label : List.of("a", "b")) {
+                new Labelled(label, unchecked(() -> {
+                    synchronized (lock) {
+                        Thread.sleep(1_000);
+                        noteTime(((Labelled) Thread.currentThread()).label + " " + Thread.holdsLock(lock));
+                    }
+                })).start();
+                Thread.sleep(100);
+            }
+        }));
+    }
+
+    /** A class whose initializer is real, and so has a native frame below it, if {@link OwnLoader} defines it. */
+    public static final class SlowToInitialize {
+        static {
+            try {
+                Thread.sleep(2_000);
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        private SlowToInitialize() {}
+    }
+
+    private static final class OwnLoader extends ClassLoader {
+        OwnLoader() {
+            super(null);
+        }
+
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            try (InputStream in = FiberTest.class.getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
+                byte[] bytes = in.readAllBytes();
+                return defineClass(name, bytes, 0, bytes.length);
+            } catch (IOException e) {
+                throw new ClassNotFoundException(name, e);
+            }
+        }
+    }
+
+    private static void sleepBelowNativeFrame() throws ClassNotFoundException {
+        Class.forName(SlowToInitialize.class.getName(), true, new OwnLoader());
+    }
+
+    @Test
+    void othersRunWhileThreadsWaitBelowNativeFrames() {
+        assertEquals("main at 1s\na at 2s\nb at 3s\na at 4s", onBothKinds(() -> {
+            start("a", () -> {
+                sleepBelowNativeFrame();
+                noteTime("a");
+                Thread.sleep(2_000);
+                noteTime("a");
+            });
+            start("b", () -> {
+                Thread.sleep(1_000);
+                sleepBelowNativeFrame();
+                noteTime("b");
+            });
+            Thread.sleep(1_000);
+            noteTime("main");
+        }));
+    }
+
+    @Test
+    void aCrashEndsAThreadBelowANativeFrame() {
+        assertEquals("before", onBothKinds(new Simulation(() -> start("a", () -> {
+            note("before");
+            sleepBelowNativeFrame();
+            note("after");
+        })).with("at 1s crash n1")));
+    }
+
+    private static void nap() throws InterruptedException {
+        Thread.sleep(2_000);
+    }
+
+    @Test
+    void aSuspendedThreadShowsItsStack() {
+        String methods = onBothKinds(() -> {
+            Thread sleeper = start("sleeper", FiberTest::nap);
+            Thread.sleep(1_000);
+            note(Stream.of(sleeper.getStackTrace()).map(StackTraceElement::getMethodName).toList());
+        });
+        assertTrue(methods.matches("\\[park, (.*, )?nap, .*run]"), methods);
+    }
+
+    /** The JDK asks for the carrier of a thread, and queues the task of a pool's own thread with that thread. */
+    @Test
+    void aPoolKnowsItsOwnThread() {
+        assertEquals("1 0", onBothKinds(() -> {
+            try (ForkJoinPool pool = new ForkJoinPool(1)) {
+                pool.execute(() -> {
+                    pool.execute(() -> {});
+                    note(pool.getQueuedTaskCount() + " " + pool.getQueuedSubmissionCount());
+                });
+                Thread.sleep(1_000);
+            }
+        }));
+    }
+
+    private void retryForever() throws InterruptedException {
+        depth++;
+        Thread.sleep(0);
+        if (depth > 0) {
+            retryForever();
+        }
+    }
+
+    @Test
+    void aRecursionThatWaitsAtEachLevelOverflows() {
+        assertEquals(List.of("overflow"), new Simulation(() -> start("retrying", () -> {
+            try {
+                retryForever();
+            } catch (StackOverflowError e) {
+                note("overflow");
+            }
+        })).transcripts(1));
+    }
+
+    private static int descend(int levels) {
+        return levels == 0 ? 0 : 1 + descend(levels - 1);
+    }
+
+    @Test
+    void aThreadGetsTheStackThatItAsksFor() {
+        assertEquals("200000",
+                onBothKinds(() -> new Thread(null, () -> note(descend(200_000)), "deep", 256 << 20).start()));
+    }
+}
