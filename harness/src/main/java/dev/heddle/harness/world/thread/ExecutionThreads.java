@@ -3,10 +3,11 @@ package dev.heddle.harness.world.thread;
 import dev.heddle.harness.support.Initializer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +26,13 @@ public final class ExecutionThreads {
     /** The number of executions in this JVM that were aborted, and have not ended yet. */
     private static final AtomicInteger ABORTING = new AtomicInteger();
 
+    /** The turns of the executions that are running in this JVM, by the id of the thread on which each has started. */
+    private static final Map<Long, Turns> TURNS = new ConcurrentHashMap<>();
+
     /** Threads that run no application code, ready to continue the loop. The first thread is always the last. */
     private final Deque<Waiter> idle = new ArrayDeque<>();
     private Fiber.Factory fibers = thread -> null;
-    private volatile Turns turns;
+    private Turns turns;
     /** The thread that has called {@link #run}. */
     private Thread first;
     private Consumer<Runnable> context;
@@ -74,10 +78,12 @@ public final class ExecutionThreads {
         hasFinished = false;
         over = false;
         markActive();
+        TURNS.put(first.threadId(), turns);
         try {
             context.accept(this::runSteps);
         } finally {
             endOtherThreads();
+            TURNS.remove(first.threadId());
             markInactive();
         }
         if (aborted) {
@@ -94,7 +100,8 @@ public final class ExecutionThreads {
      * Thread-safe.
      */
     public static Thread runningFor(Thread thread) {
-        return LockSupport.getBlocker(thread) instanceof ExecutionThreads own ? own.turns.working() : thread;
+        Turns own = TURNS.get(thread.threadId());
+        return own == null ? thread : own.working();
     }
 
     /** Returns the current thread of the code that runs on one of the operating system's threads. Thread-safe. */
@@ -107,7 +114,7 @@ public final class ExecutionThreads {
         suspensions++;
         Waiter successor = takeSuccessor();
         if (successor != own) {
-            switchTo(successor, own);
+            turns.switchTo(successor, own);
         }
     }
 
@@ -130,7 +137,7 @@ public final class ExecutionThreads {
     public void visit(Waiter other) {
         visits.incrementAndGet();
         next = self();
-        switchTo(other, next);
+        turns.switchTo(other, next);
     }
 
     /**
@@ -257,7 +264,7 @@ public final class ExecutionThreads {
         } else {
             idle.push(own);
         }
-        switchTo(successor, own);
+        turns.switchTo(successor, own);
     }
 
     /** Returns the thread that runs next: the resumed one, or else one that continues the loop. */
@@ -296,7 +303,7 @@ public final class ExecutionThreads {
         over = true;
         if (!idle.isEmpty()) {
             idle.addLast(self());
-            switchTo(idle.pop(), idle.getLast());
+            turns.switchTo(idle.pop(), idle.getLast());
         }
         turns.close();
     }
@@ -310,12 +317,5 @@ public final class ExecutionThreads {
     private static Waiter self() {
         Thread thread = Thread.currentThread();
         return () -> thread;
-    }
-
-    private void switchTo(Waiter other, Waiter own) {
-        // Set this before the other thread runs, because that thread may read it.
-        LockSupport.setCurrentBlocker(this);
-        turns.switchTo(other, own);
-        LockSupport.setCurrentBlocker(null);
     }
 }
