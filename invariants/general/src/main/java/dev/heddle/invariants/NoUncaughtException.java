@@ -10,6 +10,7 @@ import dev.heddle.harness.support.text.SourceLocation;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.error.MissingClass;
+import dev.heddle.harness.world.error.MissingOption;
 import java.util.List;
 import java.util.Objects;
 
@@ -47,7 +48,8 @@ final class NoUncaughtException {
                 .orElseGet(() -> Text.line(failure.actor()) + " " + Text.line(action(thrown)) + wrapped
                         + (frame == null ? "" : " in " + frame)
                         + (isWithoutStack(origin) ? " (no stack trace)" : "")
-                        + CauseChain.causes(reason, cause -> Text.line(StableText.of(cause))));
+                        + CauseChain.causes(reason, cause -> Text.line(StableText.of(cause)))
+                        + MissingOption.hint(thrown));
         return new Violation(ID, List.of(node), className(origin) + location(origin, frame), detail)
                 .showing(failure.actor(), StableText.of(thrown), StableText.of(reason), Objects.toString(frame, ""));
     }

@@ -1,6 +1,7 @@
 package dev.heddle.runner;
 
 import dev.heddle.harness.run.TargetFactory;
+import dev.heddle.harness.world.error.MissingOption;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.system.Plugin;
@@ -99,8 +100,9 @@ public final class ScenarioSource implements TargetSource {
                 throw new UsageException(e);
             }
             if (e instanceof LinkageError) {
+                String option = MissingOption.hint(e);
                 throw new UsageException("the scenario class " + scenario + " cannot be linked: " + e
-                        + "; check the classpath for conflicting library versions", e);
+                        + (option.isEmpty() ? "; check the classpath for conflicting library versions" : option), e);
             }
             throw e;
         }

@@ -28,8 +28,8 @@ public final class HookError extends VirtualMachineError {
         Throwable readable = UnreadableException.unlessReadable(thrown);
         String message = MissingClass.of(readable)
                 .map(missing -> MissingClass.explain(hook, missing))
-                .orElseGet(
-                        () -> hook + " threw " + located(readable) + CauseChain.causes(readable, HookError::located));
+                .orElseGet(() -> hook + " threw " + located(readable) + CauseChain.causes(readable, HookError::located)
+                        + MissingOption.hint(readable));
         return new HookError(message, readable);
     }
 
@@ -40,7 +40,8 @@ public final class HookError extends VirtualMachineError {
 
     /** @param description the application's own account of the exception, which replaces the exception's text */
     public static HookError described(String hook, Throwable thrown, String description) {
-        return new HookError(hook + " failed: " + description, UnreadableException.unlessReadable(thrown));
+        return new HookError(hook + " failed: " + description + MissingOption.hint(thrown),
+                UnreadableException.unlessReadable(thrown));
     }
 
     /** Returns the error for a hook that returned an invalid result instead of throwing. */

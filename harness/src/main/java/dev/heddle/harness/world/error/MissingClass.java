@@ -21,6 +21,10 @@ public final class MissingClass {
 
     /** @param needing the class or method that uses the missing class */
     public static String explain(String needing, String missing) {
+        Optional<String> option = MissingOption.hintForClass(missing);
+        if (option.isPresent()) {
+            return needing + " needs the class " + missing + option.get();
+        }
         Matcher typed = TYPED_ACTORS.matcher(missing);
         return needing + " needs the class " + missing + (typed.lookingAt()
                 ? "; add " + typed.group(1) + "-actor-typed to the classpath, along with its dependencies"
