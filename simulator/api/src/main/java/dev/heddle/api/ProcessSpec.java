@@ -103,7 +103,9 @@ public final class ProcessSpec implements NodeSpec<Object> {
         public @Nullable Program program;
         /** The version that runs until the node is upgraded, or null if there is only one. */
         public @Nullable Program old;
-        /** The code that starts the process, or null for the main method of the {@link #program}. */
+        /** The class that starts the process on the scenario's classpath, or null if it is not given by name. */
+        public @Nullable String mainClass;
+        /** The code that starts the process, or null for the main method of the program or the main class. */
         public ApplicationMain.@Nullable WithArguments main;
         public boolean server;
         /** The code of a client, whose machine counts as a server; null for other processes. */

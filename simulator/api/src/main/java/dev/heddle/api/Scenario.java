@@ -87,6 +87,15 @@ public sealed interface Scenario permits ScenarioBuilder {
         return new ProcessSpec(name, arguments).with(settings -> settings.main = Objects.requireNonNull(main, "main"));
     }
 
+    /**
+     * Describes a process that starts a class of the scenario's classpath, as the {@code java} command does. The main
+     * method may be an instance method, have no parameters, or be in a compact source file.
+     */
+    static ProcessSpec process(String name, String mainClass, String... arguments) {
+        return new ProcessSpec(name, arguments)
+                .with(settings -> settings.mainClass = Objects.requireNonNull(mainClass, "mainClass"));
+    }
+
     /** Describes an application process with its own classpath. */
     @Experimental
     static ProcessSpec process(String name, Program program, String... arguments) {

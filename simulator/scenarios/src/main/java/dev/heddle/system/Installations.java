@@ -1,10 +1,12 @@
 package dev.heddle.system;
 
 import dev.heddle.api.NodeSpec;
+import dev.heddle.api.ProcessSpec;
 import dev.heddle.api.Program;
 import dev.heddle.api.ScenarioSpec;
 import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.loading.LoadingException;
+import dev.heddle.loading.MainMethod;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.system.codec.Addresses;
 import dev.heddle.system.codec.Translation;
@@ -13,9 +15,6 @@ import dev.heddle.system.definition.ProgramPaths;
 import dev.heddle.system.process.Installation;
 import dev.heddle.system.process.NodeVersions;
 import dev.heddle.system.scenario.DefinedScenario;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -52,13 +51,25 @@ final class Installations {
     private NodeVersions installVersions(int index) {
         Definition definition = scenario.definition();
         NodeSpec<?> node = definition.specs().get(index);
-        Installation current = of(node, definition.process(index).program);
+        ProcessSpec.Settings settings = definition.process(index);
+        Installation current = of(node, settings.program);
+        if (settings.mainClass != null) {
+            settings.main = mainOnScenarioClassPath(node, settings.mainClass)::run;
+        }
         boolean hasActors =
                 current == scenarioInstallation ? addresses != Addresses.NONE
                         : definition.translation(current.loader()) != null;
-        definition.outsideCluster.set(index, definition.process(index).server || !hasActors);
+        definition.outsideCluster.set(index, settings.server || !hasActors);
         Program old = definition.oldVersion(index);
         return new NodeVersions(current, old == null ? null : of(node, old));
+    }
+
+    private MainMethod mainOnScenarioClassPath(NodeSpec<?> node, String mainClass) {
+        try {
+            return Unsimulated.call(() -> MainMethod.named(mainClass, scenario.loader()));
+        } catch (LoadingException e) {
+            throw new IllegalArgumentException("cannot start " + node.name() + ": " + e.getMessage(), e);
+        }
     }
 
     private Installation of(NodeSpec<?> node, Program program) {
@@ -78,37 +89,13 @@ final class Installations {
         List<Path> classPath = ProgramPaths.of(program);
         TargetClassPath classes = Unsimulated.call(
                 () -> TargetClassPath.ofProgram(scenario.loader(), classPath, program.mainClass(), server));
-        Method main = Unsimulated.call(() -> mainMethod(classes, program.mainClass()));
+        MainMethod main = Unsimulated.call(() -> MainMethod.named(program.mainClass(), classes.loader()));
         Plugin plugin = Plugin.of(classes);
         if (plugin.addresses() != Addresses.NONE) {
             scenario.definition().translations
                     .add(new Translation(scenario.loader(), addresses, classes.loader(), plugin.addresses()));
         }
         return new Installation(classes.loader(),
-                plugin.prepareProcesses(scenario.definition(), classes.loader()),
-                arguments -> call(main, arguments));
-    }
-
-    private static Method mainMethod(TargetClassPath classes, String name) {
-        try {
-            Method main = classes.load(name).getMethod("main", String[].class);
-            if (!Modifier.isStatic(main.getModifiers())) {
-                throw new NoSuchMethodException(main.toString());
-            }
-            main.setAccessible(true);
-            return main;
-        } catch (NoSuchMethodException e) {
-            throw new LoadingException(name + " has no public static method main(String[]); specify another class", e);
-        } catch (NoClassDefFoundError e) {
-            throw new LoadingException(classes.missing(name, e), e);
-        }
-    }
-
-    private static void call(Method main, String[] arguments) throws Throwable {
-        try {
-            main.invoke(null, (Object) arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getCause();
-        }
+                plugin.prepareProcesses(scenario.definition(), classes.loader()), main::run);
     }
 }

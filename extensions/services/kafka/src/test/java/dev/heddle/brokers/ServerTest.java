@@ -56,7 +56,7 @@ class ServerTest {
 
     @Test
     void mistakesAreNamed() {
-        assertRefused("has no public static method main", () -> askingFor(zooKeeper("ServerConfig")));
+        assertRefused("has no method void main", () -> askingFor(zooKeeper("ServerConfig")));
         assertRefused("expected GROUP:ARTIFACT:VERSION", () -> askingFor(Program.fromMaven("Main", "zookeeper:3.9.4")));
         assertRefused("expected a host name and port", () -> Scenario.processes(1, () -> {}).uses(Kafka.at("kafka")));
     }

@@ -154,10 +154,15 @@ public final class Agent {
                         Map.of(names[1], Set.of(loader.getUnnamedModule())), Set.of(), Map.of()));
     }
 
-    private static void rewriteJdk() {
+    /** Gives Heddle access to the JDK's internals. Attaches to the JVM if it was started without the agent. */
+    public static synchronized void connect() {
         if (jvm == null) {
             agentmain("", attach());
         }
+    }
+
+    private static void rewriteJdk() {
+        connect();
         findFields();
         hashLoadedClasses();
         loadWhatClassLoadingCalls();
