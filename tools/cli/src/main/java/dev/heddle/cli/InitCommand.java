@@ -8,6 +8,7 @@ import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.extensions.init.BuiltModule;
 import dev.heddle.extensions.init.FirstScenario;
+import dev.heddle.extensions.init.MainChoice;
 import dev.heddle.extensions.init.MainClass;
 import dev.heddle.extensions.init.ProjectBuild;
 import dev.heddle.extensions.init.RequestOutcomes;
@@ -88,10 +89,11 @@ final class InitCommand extends Subcommand {
     }
 
     private int withBuild(ProjectBuild build) throws IOException {
-        MainClass main = MainClass.choose(build.project(), wanted);
-        output().detail("found " + main.description());
+        MainChoice choice = MainChoice.in(build.project(), wanted);
         status().begins("building the project");
-        BuiltModule module = build.build(main.module(), output()::note);
+        BuiltModule module = build.build(choice.module(), output()::note);
+        MainClass main = choice.choose(module);
+        output().detail("found " + main.description());
         FirstScenario scenario = read(main, module);
         write(scenario);
         List<String> flags = module.jdkOptions();

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.extensions.init.BuiltModule;
 import dev.heddle.extensions.init.FirstScenario;
-import dev.heddle.extensions.init.MainClass;
+import dev.heddle.extensions.init.MainChoice;
 import dev.heddle.extensions.init.ProjectBuild;
 import dev.heddle.requests.RequestSearch.NewFile;
 import dev.heddle.runner.UsageException;
@@ -66,7 +66,8 @@ class InitCommandTest {
         assertHas(heddle(ExitCode.USAGE, "init"), "IllegalStateException: set SHOP_KEY", "add .env(NAME, VALUE)",
                 "does not set: SHOP_KEY");
 
-        write(SCENARIO, Files.readString(project.resolve(SCENARIO)).replace("main)", "main).env(\"SHOP_KEY\", \"k\")"));
+        write(SCENARIO,
+                Files.readString(project.resolve(SCENARIO)).replace("App\")", "App\").env(\"SHOP_KEY\", \"k\")"));
         assertHas(heddle(ExitCode.OK, "init"), "the service starts", "uncomment .requests",
                 "--add-opens=java.base/java.io=ALL-UNNAMED");
     }
@@ -375,7 +376,32 @@ class InitCommandTest {
         write("shop-web/conf/routes", "");
         assertRefused(null, "found several main classes: shop.A, play.core.server.ProdServerStart");
         assertRefused("C", "unknown main class 'C'");
-        assertEquals("ProdServerStart", MainClass.choose(project, "shop-web").simpleName());
+        assertEquals("ProdServerStart", MainChoice.in(project, "shop-web").candidates().getFirst().simpleName());
+    }
+
+    @Test
+    @Tag("long")
+    void aCompactSourceFileStartsAmongClassesThatCannot() throws IOException {
+        application("");
+        compile(write("src/main/java/shop/App.java", "package shop; class App { private void main() {} }"));
+        compile(write("src/main/java/Job.java", "class Job { Job(int id) {} void main() {} }"));
+        compile(write("src/main/java/Notes.java", "void main() throws IOException { " + NOTES + " }"));
+        write("notes.http", "POST http://localhost:8080/notes");
+
+        assertHas(heddle(ExitCode.OK, "init"), "found the main class Notes", "1 of 1 request");
+        assertHas(heddle(ExitCode.USAGE, "init", "Job"), "Job has an instance main method, but has no constructor");
+    }
+
+    @Test
+    @Tag("long")
+    void aClassMayInheritItsMainMethod() throws IOException {
+        application("");
+        compile(write("src/main/java/shop/App.java", "package shop; abstract class App { void main() {} }"));
+        compile(write("src/main/java/shop/Web.java", "package shop; class Web extends App {}"));
+        assertHas(heddle(ExitCode.OK, "init", "--no-run"), "found the main class shop.Web");
+
+        compile(write("src/main/java/shop/Batch.java", "package shop; class Batch extends App {}"));
+        assertHas(heddle(ExitCode.USAGE, "init", "--no-run"), "found several main classes: shop.Batch, shop.Web");
     }
 
     @Test
@@ -422,7 +448,7 @@ class InitCommandTest {
     }
 
     private void assertRefused(String main, String reason) {
-        assertHas(assertThrows(UsageException.class, () -> MainClass.choose(project, main)).getMessage(), reason);
+        assertHas(assertThrows(UsageException.class, () -> MainChoice.in(project, main)).getMessage(), reason);
     }
 
     /** Writes and compiles a project. Its wrapper prints what Gradle would; checks/ways-in uses the real one. */
@@ -441,7 +467,7 @@ class InitCommandTest {
     private FirstScenario firstScenario(String config, String... jars) throws IOException {
         write("classes/application.conf", config);
         List<Path> classPath = Stream.concat(Stream.of("classes"), Stream.of(jars)).map(project::resolve).toList();
-        return new FirstScenario(MainClass.choose(project, null),
+        return new FirstScenario(MainChoice.in(project, null).candidates().getFirst(),
                 new BuiltModule(project, Path.of(""), classPath, List.of("-Dmode=live", "-Ddb.password=hunter2")));
     }
 

@@ -53,7 +53,7 @@ public final class FirstScenario {
     private final RequestSearch search;
     private final FoundRequests requests;
     private final boolean scala;
-    /** True for a Scala 3 {@code @main} function, whose class is invisible to Scala code. */
+    /** True for a Scala 3 {@code @main} function, whose name is no good start for the name of a class. */
     private final boolean isMainFunction;
     private final List<String> findings = new ArrayList<>();
     private final List<String> servers = new ArrayList<>();
@@ -73,7 +73,7 @@ public final class FirstScenario {
         try (URLClassLoader loader = module.resources()) {
             String file = main.name().replace('.', '/');
             if (loader.getResource(file + ".class") == null) {
-                throw new UsageException("cannot find the class " + main.name() + "; specify the main class");
+                throw new UsageException(main.notFound());
             }
             isMainFunction =
                     loader.getResource(file + ".tasty") != null && loader.getResource(file + "$.class") == null;
@@ -231,17 +231,8 @@ public final class FirstScenario {
             findings.add("a cluster");
         }
         int count = service.isCluster() ? CLUSTER_NODES : 1;
-        String process = lambda("i", "Scenario.process(\"n\" + i, " + mainMethod() + ")");
+        String process = lambda("i", "Scenario.process(\"n\" + i, " + literal(main.name()) + ")");
         body.append(statement(declare("nodes") + chain("Scenario.nodes(" + count + ", " + process, calls) + ")"));
-    }
-
-    /** Returns the code for a function that starts the service. */
-    private String mainMethod() {
-        String type = main.isOfFramework() ? main.name() : main.simpleName();
-        if (!scala) {
-            return type + "::main";
-        }
-        return isMainFunction ? "_ => " + type + "()" : type + ".main(_)";
     }
 
     private void addScenario() throws IOException {

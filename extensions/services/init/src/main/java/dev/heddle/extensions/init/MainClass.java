@@ -1,8 +1,6 @@
 package dev.heddle.extensions.init;
 
 import dev.heddle.harness.support.file.ProjectDirectory;
-import dev.heddle.runner.UsageException;
-import dev.heddle.runner.process.Launch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -11,11 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A top-level class or object with a main method. It is found in the sources, so the project need not be built.
+ * A top-level class or object whose source seems to have a main method. {@link MainChoice} checks the compiled class.
  *
  * @param module the directory that contains its {@code src}, relative to the project
  * @param packageName empty for the unnamed package
@@ -39,7 +36,7 @@ public record MainClass(Path module, String packageName, String simpleName) {
             | (?<![\\w.]) (?:class|interface|enum|record|trait) \\s+ (?<type>\\w+)
             | ^(?:[^\\s{}]+\\h+)* object \\s+ (?<object>\\w+)
             | ^@main \\s+ def \\s+ (?<function>\\w+)
-            | \\b(?<javaMain>static) [\\w\\s]+ void \\s+ main \\s* \\( \\s* (?:final\\s+)? String [\\w\\s]* [\\[.]
+            | \\b(?<javaMain>void) \\s+ main \\s* \\(
             | \\b(?<scalaMain>def) \\s+ main \\s* \\( \\s* \\w+ \\s* : \\s* Array
             | \\b(?:extends|with) \\s+ (?<app>App|IOApp|ZIOAppDefault) \\b
             """, Pattern.COMMENTS | Pattern.MULTILINE | Pattern.UNICODE_CHARACTER_CLASS);
@@ -50,40 +47,13 @@ public record MainClass(Path module, String packageName, String simpleName) {
         return new MainClass(module, name.substring(0, Math.max(0, dot)), name.substring(dot + 1));
     }
 
-    /**
-     * Finds a project's main class.
-     *
-     * @param wanted a suffix of the class name, or the directory of its module; null for the only main class
-     * @throws UsageException unless exactly one class matches
-     */
-    public static MainClass choose(Path project, String wanted) throws IOException {
-        List<MainClass> all = find(project, Path.of(""));
-        List<MainClass> matching = all.stream().filter(main -> wanted == null || main.matches(wanted)).toList();
-        if (matching.isEmpty() && wanted != null && wanted.contains(".")) {
-            // The class may inherit its main method, or belong to a library.
-            return named(Path.of(""), wanted);
-        }
-        if (all.isEmpty()) {
-            throw new UsageException("no top-level Java or Scala class under src/main has a main method; specify the"
-                    + " class with its package or, to check a library, run its tests (see "
-                    + Launch.commandLine(List.of("test", "--help")) + ")");
-        }
-        if (matching.isEmpty()) {
-            throw new UsageException("unknown main class '" + wanted + "' (known classes: " + names(all) + ")");
-        }
-        if (matching.size() > 1) {
-            throw new UsageException("found several main classes: " + names(matching) + "; specify a class or a"
-                    + " module's directory: " + Launch.commandLine(List.of("init", matching.get(0).name())));
-        }
-        return matching.get(0);
-    }
-
-    private boolean matches(String wanted) {
+    boolean matches(String wanted) {
         return ("." + name()).endsWith("." + wanted) || module.equals(Path.of(wanted));
     }
 
-    private static String names(List<MainClass> classes) {
-        return classes.stream().map(MainClass::name).collect(Collectors.joining(", "));
+    /** Returns the error message for a module that lacks this class. */
+    String notFound() {
+        return "cannot find the class " + name() + "; specify the main class";
     }
 
     /** Returns a phrase for this class. */
@@ -137,7 +107,7 @@ public record MainClass(Path module, String packageName, String simpleName) {
         Path sources = project.resolve(module).resolve("src/main");
         try (Stream<Path> files = Files.isDirectory(sources) ? Files.walk(sources) : Stream.empty()) {
             for (Path file : files.filter(MainClass::isSource).sorted().toList()) {
-                found.addAll(parse(module, new ProjectDirectory(project).read(file)));
+                found.addAll(parse(module, file, new ProjectDirectory(project).read(file)));
             }
         }
         return found;
@@ -184,7 +154,7 @@ public record MainClass(Path module, String packageName, String simpleName) {
     }
 
     /** Returns the main classes in a Java or Scala source file. */
-    static List<MainClass> parse(Path module, String source) {
+    static List<MainClass> parse(Path module, Path file, String source) {
         List<String> packages = new ArrayList<>();
         List<String> names = new ArrayList<>();
         String type = null;
@@ -208,6 +178,9 @@ public record MainClass(Path module, String packageName, String simpleName) {
                 object = token.group("object");
             } else if (token.group("function") != null) {
                 names.add(token.group("function"));
+            } else if (depth == 0 && token.group("javaMain") != null) {
+                // A compact source file declares one class, which is named after the file and contains all others.
+                return List.of(named(module, file.getFileName().toString().replaceFirst("\\.java$", "")));
             } else if (depth == 1 && token.group("javaMain") != null) {
                 names.add(type);
             } else if (depth <= 1 && token.group("scalaMain") != null) {

@@ -16,7 +16,7 @@ final class ResourceLoader extends URLClassLoader {
     private final List<ProjectDirectory> readable = new ArrayList<>();
 
     ResourceLoader(ProjectDirectory project, List<Path> classPath) throws IOException {
-        super(new URL[0], null);
+        super(new URL[0], ClassLoader.getPlatformClassLoader());
         readable.add(project);
         for (Path entry : classPath) {
             addURL(entry.toUri().toURL());

@@ -11,7 +11,9 @@ class MainClassTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             [a.B]   | package a; @On({X.class}) class B { class C {} public static void main(String[] x) {} }
             [B]     | class A { char c = '{'; String s = "//{"; } class B { static public void main(String... x) {} }
-            []      | class B { /* static void main(String[] x) {} */ static void main(String x) {} }
+            []      | class B { /* static void main(String[] x) {} */ static int main(String[] x) {} }
+            [a.B]   | package a; class B { void main() {} }
+            [File]  | class B { static void main() {} }~record C() {}~void main() {}
             []      | class B { static class C { public static void main(String[] x) {} } }
             [a.b.C] | package a~package b~object C {~  object D {}~  def main(x: Array[String]): Unit = {}~}
             [B, C]  | object B extends App {}~object C extends Log with App
@@ -23,7 +25,7 @@ class MainClassTest {
             []      | object B {}~class C { def main(x: Array[String]) = () }
             """)
     void topLevelMainClassesAreFound(String expected, String lines) {
-        assertEquals(expected, MainClass.parse(Path.of(""), lines.replace('~', '\n')).stream()
-                .map(MainClass::name).toList().toString());
+        assertEquals(expected, MainClass.parse(Path.of(""), Path.of("File.java"), lines.replace('~', '\n'))
+                .stream().map(MainClass::name).toList().toString());
     }
 }

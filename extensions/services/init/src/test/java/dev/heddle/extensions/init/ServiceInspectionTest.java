@@ -95,7 +95,7 @@ class ServiceInspectionTest {
     void playMayNameItsConfigurationAndItsRouter() throws IOException {
         write("conf/shop.conf", "play.http.router = shop.Routes\nplay.http.context = \"/v1/\"");
         write("conf/shop.routes", "GET /ping controllers.Home.ping()");
-        assertTrue(MainClass.choose(project, null).isPlay());
+        assertTrue(MainChoice.in(project, null).candidates().getFirst().isPlay());
 
         BuiltModule module = module(project, "conf", "play-server_3-3.0.9.jar");
         assertEquals(Optional.of("shop.conf"), ServiceInspection.of(module).module.configuration());
@@ -118,7 +118,7 @@ class ServiceInspectionTest {
         BuiltModule module = module(project, "quarkus-core-3.27.0.jar", "quarkus-jdbc-postgresql-3.27.0.jar");
         ServiceInspection service = ServiceInspection.of(module);
 
-        assertTrue(MainClass.choose(project, null).isQuarkus());
+        assertTrue(MainChoice.in(project, null).candidates().getFirst().isQuarkus());
         assertEquals(List.of(project.resolve("target/quarkus-app/quarkus-run.jar")), module.runtimeClassPath());
         assertEquals(Optional.of("jdbc:postgresql://localhost:5432/app"), service.postgres());
         assertEquals("8085", service.config.values().get("quarkus.http.port"));
