@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import dev.heddle.jvm.testing.Simulation.Program;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.security.Security;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +26,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.ToIntFunction;
+import java.util.random.RandomGeneratorFactory;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -125,7 +128,52 @@ class SeedTest {
     }
 
     @Test
+    void everyNamedGenerator() {
+        RandomGeneratorFactory.all().forEach(factory -> assertFollowsSeed(() -> note(factory.create().nextLong())));
+    }
+
+    @Test
+    void everySecureAlgorithm() {
+        for (String algorithm : Security.getAlgorithms("SecureRandom")) {
+            assertFollowsSeed(() -> {
+                SecureRandom random = SecureRandom.getInstance(algorithm);
+                random.setSeed(42);
+                note(random.nextLong() + " " + random.generateSeed(1)[0]);
+                note(SecureRandom.getInstance(algorithm).nextLong());
+            });
+        }
+        assertFollowsSeed(() -> {
+            SecureRandom random = SecureRandom.getInstance("DRBG");
+            random.setSeed(42);
+            random.reseed();
+            note(random.nextLong());
+        });
+    }
+
+    /** Saved schedules depend on these values. */
+    @Test
+    void unseededGeneratorsKeepTheirValues() {
+        assertEquals(List.of("812 889", "54 259 71", "ccc34dc3-3922-4c07-929d-582bae84914d"), new Simulation(() -> {
+            note(new Random().nextInt(1000) + " " + ThreadLocalRandom.current().nextInt(1000));
+            note(new SecureRandom().nextInt(1000) + " " + SecureRandom.getInstance("SHA1PRNG").nextInt(1000) + " "
+                    + SecureRandom.getInstance("DRBG").nextInt(1000));
+            note(UUID.randomUUID());
+        }).transcripts(1).getFirst().lines().toList());
+    }
+
+    @Test
     void aGeneratorWithASeedIsLeftAlone() {
         assertEquals(String.valueOf(new Random(7).nextLong()), transcript(() -> note(new Random(7).nextLong())));
+    }
+
+    @Test
+    void aSecureGeneratorWithASeedIsLeftAlone() throws Exception {
+        assertEquals(String.valueOf(firstOfSeededSha1()), transcript(() -> note(firstOfSeededSha1())));
+    }
+
+    private static long firstOfSeededSha1() throws GeneralSecurityException {
+        SecureRandom random = SecureRandom.getInstance("SHA1PRNG");
+        random.setSeed(7);
+        return random.nextLong();
     }
 }

@@ -8,7 +8,6 @@ import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.system.service.DatabaseAtUrl;
 import dev.heddle.system.service.ServiceCalls;
 import java.lang.reflect.Field;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.Driver;
@@ -43,8 +42,7 @@ public final class H2Server implements DatabaseAtUrl {
      * Starts an empty database. All nodes then share H2's static fields, and their connections are redirected to this
      * database.
      */
-    public H2Server(String url, ServiceContext context)
-            throws ReflectiveOperationException, NoSuchAlgorithmException, SQLException {
+    public H2Server(String url, ServiceContext context) throws ReflectiveOperationException, SQLException {
         this.url = url;
         calls = (ServiceCalls) context;
         driver = (Driver) load("org.h2.Driver").getConstructor().newInstance();
@@ -142,10 +140,9 @@ public final class H2Server implements DatabaseAtUrl {
         return Class.forName(name, true, Thread.currentThread().getContextClassLoader());
     }
 
-    /** Gives H2 the same random numbers in each execution. It would otherwise start a thread to find a seed. */
-    private static void seedRandomNumbers() throws ReflectiveOperationException, NoSuchAlgorithmException {
-        SecureRandom random = SecureRandom.getInstance("SHA1PRNG");
-        random.setSeed(1);
+    /** Gives H2 a generator that follows the execution's seed. It would otherwise start a thread to find a seed. */
+    private static void seedRandomNumbers() throws ReflectiveOperationException {
+        SecureRandom random = new SecureRandom();
         for (Field field : load("org.h2.util.MathUtils").getDeclaredFields()) {
             if (field.getType() == SecureRandom.class) {
                 field.setAccessible(true);

@@ -37,6 +37,7 @@ import dev.heddle.jvm.machine.MetricCalls;
 import dev.heddle.jvm.machine.NativeLibraries;
 import dev.heddle.jvm.machine.OutsideCalls;
 import dev.heddle.jvm.machine.RandomCalls;
+import dev.heddle.jvm.machine.SecureRandomCalls;
 import dev.heddle.jvm.machine.SettingCalls;
 import dev.heddle.jvm.machine.SocketCalls;
 import dev.heddle.jvm.machine.StaticCalls;
@@ -83,8 +84,9 @@ public final class Agent {
             ClockCalls.class, CollectorCalls.class, FutureCalls.class, GeneratedClasses.class, HashCalls.class,
             ConditionCalls.class, IndirectCalls.class, InterfaceCalls.class, LoadingCalls.class, LoggingCalls.class,
             DirectMemoryCalls.class, MetricCalls.class, NativeLibraries.class, OutsideCalls.class, PoolCalls.class,
-            RandomCalls.class, ReflectiveAccess.class, SettingCalls.class, SocketCalls.class, StackCalls.class,
-            StaticCalls.class, ThreadCalls.class, ThreadListCalls.class, TlsCalls.class, WaitCalls.class)).toList());
+            RandomCalls.class, ReflectiveAccess.class, SecureRandomCalls.class, SettingCalls.class, SocketCalls.class,
+            StackCalls.class, StaticCalls.class, ThreadCalls.class, ThreadListCalls.class, TlsCalls.class,
+            WaitCalls.class)).toList());
 
     private static Instrumentation jvm;
 
@@ -200,7 +202,8 @@ public final class Agent {
     private static void findFields() {
         try {
             ThreadRuntime.usersOfJdkFields().forEach(Agent::initialize);
-            initialize(RandomCalls.class, Descriptors.class, MachinePaths.class, MappedMemory.class, NativeBytes.class);
+            initialize(RandomCalls.class, SecureRandomCalls.class, Descriptors.class, MachinePaths.class,
+                    MappedMemory.class, NativeBytes.class);
             FILES.forEach(Agent::initialize);
         } catch (ExceptionInInitializerError e) {
             throw e.getCause() instanceof IllegalStateException missing ? missing : new IllegalStateException(e);

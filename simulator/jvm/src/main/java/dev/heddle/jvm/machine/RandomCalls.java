@@ -6,17 +6,22 @@ import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.statics.RandomBits;
 import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The random generators. In a simulation, unseeded ones draw from the running node's generator. */
+/**
+ * The random generators, except {@linkplain SecureRandomCalls the secure ones}. In a simulation, an unseeded generator
+ * takes its seed from the running node's generator. {@link Random} and {@link ThreadLocalRandom} take every value from
+ * there, because the JDK and the runtimes share their instances between executions.
+ */
 public final class RandomCalls {
+    private static final String ALGORITHM = "jdk.internal.random.";
     private static final long SEED = Memory.offset(Random.class, "seed");
     /** The seed that marks a {@link Random} that was created without one. */
     private static final long UNSEEDED = 0x4EDD1E5EED5L;
@@ -90,38 +95,30 @@ public final class RandomCalls {
         return (int) RandomBits.drawAside(Carrier.current());
     }
 
-    /** Fills an array with random bytes. {@link UUID#randomUUID} uses this method too. */
-    @Intercept.Body("java.security.SecureRandom.nextBytes")
-    public static void nextBytes(Object random, byte[] bytes) {
-        for (int i = 0; i < bytes.length; i += Long.BYTES) {
-            long bits = draw();
-            for (int k = i; k < Math.min(bytes.length, i + Long.BYTES); k++, bits >>>= Byte.SIZE) {
-                bytes[k] = (byte) bits;
-            }
-        }
-    }
-
-    @Intercept.Body("java.security.SecureRandom.generateSeed")
-    public static byte[] generateSeed(Object random, int count) {
-        byte[] bytes = new byte[count];
-        nextBytes(random, bytes);
-        return bytes;
-    }
-
-    @Intercept.Body({"java.util.random.RandomGenerator.getDefault", "java.util.random.RandomGenerator.of"})
-    public static Object defaultGenerator() {
-        return new Random(UNSEEDED);
-    }
-
     /** Returns the generator used by {@link Collections#shuffle(List)}. */
     @Intercept.Read("java.util.Collections.r")
     public static Object shuffler(Object real) {
         return Carrier.current() == null ? real : SHUFFLER;
     }
 
-    @Intercept.Read("java.util.SplittableRandom.defaultGen")
-    public static Object splitter(Object real) {
+    /** Returns the counter from which an algorithm takes the seed of a new generator. */
+    @Intercept.Read({"java.util.SplittableRandom.defaultGen", ALGORITHM + "L32X64MixRandom.defaultGen",
+        ALGORITHM + "L64X128MixRandom.defaultGen", ALGORITHM + "L64X128StarStarRandom.defaultGen",
+        ALGORITHM + "L64X256MixRandom.defaultGen", ALGORITHM + "L64X1024MixRandom.defaultGen",
+        ALGORITHM + "L128X128MixRandom.defaultGen", ALGORITHM + "L128X256MixRandom.defaultGen",
+        ALGORITHM + "L128X1024MixRandom.defaultGen", ALGORITHM + "Xoroshiro128PlusPlus.defaultGen",
+        ALGORITHM + "Xoshiro256PlusPlus.DEFAULT_GEN"})
+    public static Object seeds(Object real) {
         return Carrier.current() == null ? real : new AtomicLong(draw());
+    }
+
+    /**
+     * Returns the first value of a real counter of {@link #seeds}. With {@code java.util.secureRandomSeed}, the JDK
+     * would draw it in whichever execution first uses the algorithm.
+     */
+    @Intercept.Body("jdk.internal.util.random.RandomSupport.initialSeed")
+    public static long initialSeed() {
+        return Unsimulated.call(() -> ThreadLocalRandom.current().nextLong());
     }
 
     /** Returns the salt that determines the first index of an iteration over {@link Set#of} and {@link Map#of}. */

@@ -8,7 +8,6 @@ import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jdbc.H2Contents;
 import dev.heddle.jdbc.H2Server;
 import dev.heddle.system.property.ReadStates;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -76,7 +75,7 @@ public final class H2Database implements Service.Embedded<Map<String, List<List<
         } catch (ReflectiveOperationException e) {
             throw HookError.wrong(
                     "the scenario", "uses H2, which is not on the classpath; add com.h2database:h2:2.6.260");
-        } catch (SQLException | NoSuchAlgorithmException e) {
+        } catch (SQLException e) {
             throw HookError.threw("the schema of " + url, e);
         }
     }
