@@ -36,7 +36,7 @@ public final class MissingOption {
     private static Optional<String> optionFor(Throwable thrown) {
         return switch (thrown) {
             case UnsupportedClassVersionError _ when CauseChain.says(thrown, PREVIEW) -> Optional.of(PREVIEW);
-            case InaccessibleObjectException _, IllegalAccessException _, IllegalAccessError _ ->
+            case InaccessibleObjectException _,IllegalAccessException _,IllegalAccessError _ ->
                 optionForPackage(String.valueOf(thrown.getMessage()));
             case ClassNotFoundException _ -> optionForClass(String.valueOf(thrown.getMessage()));
             default -> MissingClass.of(thrown).flatMap(MissingOption::optionForClass);
