@@ -31,6 +31,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import javax.management.ObjectName;
@@ -88,6 +89,16 @@ class StaticStateTest {
                 .toList();
         assertEquals(Collections.nCopies(3, lines.get(0)), lines);
         return lines.get(0);
+    }
+
+    @Test
+    void aThreadFactoryThatOutlivesAnExecutionCountsAnew() {
+        ThreadFactory shared = Thread.ofVirtual().name("worker-", 5).factory();
+        assertEquals("worker-5 worker-6 worker-0", transcript(() -> {
+            ThreadFactory own = Thread.ofPlatform().name("worker-", 0).factory();
+            note(shared.newThread(() -> {}).getName() + " " + shared.newThread(() -> {}).getName() + " "
+                    + own.newThread(() -> {}).getName());
+        }));
     }
 
     @Test

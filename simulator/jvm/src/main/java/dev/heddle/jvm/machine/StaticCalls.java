@@ -3,6 +3,7 @@ package dev.heddle.jvm.machine;
 import dev.heddle.jvm.lang.Instructions;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.statics.StaticState;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.jvm.thread.Unsimulated;
@@ -20,6 +21,12 @@ import javax.management.MBeanServerFactory;
 
 /** The JDK's own static state, and the calls that initialize a class. */
 public final class StaticCalls {
+    private static final String THREAD_FACTORY = "java.lang.ThreadBuilders$BaseThreadFactory";
+    private static final Class<?> FACTORY_CLASS = Thread.ofPlatform().factory().getClass().getSuperclass();
+    private static final long FACTORY_PREFIX = Memory.offset(FACTORY_CLASS, "name");
+    private static final long FACTORY_HAS_COUNTER = Memory.offset(FACTORY_CLASS, "hasCounter");
+    private static final long FACTORY_FIRST_NUMBER = Memory.offset(FACTORY_CLASS, "count");
+
     private StaticCalls() {}
 
     /** Returns the state of the calling thread's process, or null outside of a simulation. */
@@ -124,6 +131,20 @@ public final class StaticCalls {
     @Intercept.Body("java.lang.Thread$ThreadNumbering.next")
     public static int threadNumber() {
         return state().next("Thread");
+    }
+
+    public static boolean numbersThreads(Object factory) {
+        return Carrier.current() != null && Memory.UNSAFE.getBoolean(factory, FACTORY_HAS_COUNTER);
+    }
+
+    /**
+     * Counts the threads of a builder's factory for the running process. The factory may outlive the execution, as in a
+     * dispatcher of a shared actor system, and schedules identify threads by name.
+     */
+    @Intercept.Body(value = THREAD_FACTORY + ".nextThreadName", when = "numbersThreads")
+    public static String threadName(Object factory) {
+        long number = Memory.UNSAFE.getLong(factory, FACTORY_FIRST_NUMBER) + state().nextOf(factory);
+        return (String) Memory.UNSAFE.getReference(factory, FACTORY_PREFIX) + number;
     }
 
     @Intercept.Body("java.util.Timer.serialNumber")

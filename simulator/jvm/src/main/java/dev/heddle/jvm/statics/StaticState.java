@@ -37,6 +37,7 @@ public final class StaticState {
     private final Region region;
     private final LongSupplier seed;
     private final Map<String, Integer> counters = new HashMap<>();
+    private final IdentityHashMap<Object, Integer> countersOfObjects = new IdentityHashMap<>();
     private final Map<String, Object> values = new HashMap<>();
     private final IdentityHashMap<Object, Long> threadIds = new IdentityHashMap<>();
     private final IdentityHashMap<Object, Object> locks = new IdentityHashMap<>();
@@ -110,6 +111,11 @@ public final class StaticState {
     /** Returns the next value of a counter, starting from 0. */
     public int next(String counter) {
         return counters.merge(counter, 1, Integer::sum) - 1;
+    }
+
+    /** Returns the next value of an object's counter, starting from 0. */
+    public int nextOf(Object owner) {
+        return countersOfObjects.merge(owner, 1, Integer::sum) - 1;
     }
 
     /** Undoes the last call to {@link #next}. */
