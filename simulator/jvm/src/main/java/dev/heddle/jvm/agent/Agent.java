@@ -20,6 +20,7 @@ import dev.heddle.jvm.io.PathCalls;
 import dev.heddle.jvm.io.StreamCalls;
 import dev.heddle.jvm.io.WatchCalls;
 import dev.heddle.jvm.lang.AccessInstructions;
+import dev.heddle.jvm.lang.ClassKeys;
 import dev.heddle.jvm.lang.DirectMemoryCalls;
 import dev.heddle.jvm.lang.ExplanationInstructions;
 import dev.heddle.jvm.lang.HashCalls;
@@ -86,7 +87,7 @@ public final class Agent {
             DirectMemoryCalls.class, MetricCalls.class, NativeLibraries.class, OutsideCalls.class, PoolCalls.class,
             RandomCalls.class, ReflectiveAccess.class, SecureRandomCalls.class, SettingCalls.class, SocketCalls.class,
             StackCalls.class, StaticCalls.class, ThreadCalls.class, ThreadListCalls.class, TlsCalls.class,
-            WaitCalls.class)).toList());
+            WaitCalls.class, ClassKeys.class)).toList());
 
     private static Instrumentation jvm;
 
@@ -203,7 +204,7 @@ public final class Agent {
         try {
             ThreadRuntime.usersOfJdkFields().forEach(Agent::initialize);
             initialize(RandomCalls.class, SecureRandomCalls.class, Descriptors.class, MachinePaths.class,
-                    MappedMemory.class, NativeBytes.class);
+                    MappedMemory.class, NativeBytes.class, ClassKeys.class, StaticCalls.class);
             FILES.forEach(Agent::initialize);
         } catch (ExceptionInInitializerError e) {
             throw e.getCause() instanceof IllegalStateException missing ? missing : new IllegalStateException(e);
@@ -217,6 +218,7 @@ public final class Agent {
     private static void loadWhatClassLoadingCalls() {
         HashCalls.beforeHashCode(new Object());
         HashCalls.beforeIdentityHashCode(Thread.State.NEW);
+        Instructions.hashedFor(Object.class, Map.of());
         Instructions.enterMonitor(new Object());
         Instructions.caught(new Error());
         AccessInstructions.synchronizeInside(null, "", false, "");

@@ -138,6 +138,11 @@ public final class Instructions {
         return new ConstantCallSite(ReflectiveAccess.divert(access).asType(type));
     }
 
+    /** Called before one of the JDK's tables hashes a key. Returns the object to hash; see {@link ClassKeys}. */
+    public static Object hashedFor(Object key, Object table) {
+        return key instanceof Class<?> type ? ClassKeys.hashedFor(type, table) : key;
+    }
+
     /** Called before any use of a class that may have per-process static fields. */
     public static void useStatics(Class<?> type) {
         ClassStatics.of(type).use();

@@ -62,6 +62,10 @@ final class CallSites implements Opcodes {
             call.name = "identityHashCode";
             call.desc = "(Ljava/lang/Object;)I";
         }
+        if (classes == null && KeySites.hashesKey(type, method, call)) {
+            method.instructions.insertBefore(
+                    call, KeySites.before(type, call, calls.apply(handlers.get(Handlers.Fixed.HASHED_FOR))));
+        }
         boolean constructs = call.name.equals("<init>");
         boolean callsSuper = call.getOpcode() == INVOKESPECIAL && !constructs && !call.owner.equals(type.name);
         if (callsSuper || handlers.named(call.name).isEmpty()) {

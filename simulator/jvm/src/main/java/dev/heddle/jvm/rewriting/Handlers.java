@@ -30,6 +30,7 @@ public final class Handlers {
         ENTER_MONITOR("enterMonitor"),
         ENTER_STREAM("enterStream"),
         LOCK_OF("lockOf"),
+        HASHED_FOR("hashedFor"),
         ENUM_CONSTANT("enumConstant"),
         NAME_CONSTANT("nameConstant"),
         STATIC_CELL("staticCell"),

@@ -92,6 +92,9 @@ final class PartialClass implements Opcodes {
 
     /** @param owner the offset of the reference to the member's class */
     private boolean isIntercepted(int owner, String name) {
+        if (name.equals(KeySites.HASH)) {
+            return true;
+        }
         for (Interception one : handlers.named(name)) {
             if (one.owner().equals("java/lang/Object") || one.owner().equals(reader.readClass(owner, buffer))) {
                 return true;

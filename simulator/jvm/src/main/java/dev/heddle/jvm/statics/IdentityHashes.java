@@ -55,7 +55,19 @@ public final class IdentityHashes {
 
     /** Gives a class a hash derived from its name, unless it already has one. */
     public static void assignByName(Class<?> type) {
-        ObjectHeader.assignHash(type, Mix64.mix(type.getName().hashCode()));
+        ObjectHeader.assignHash(type, hashOfName(type));
+    }
+
+    /** Returns an object whose hash follows from a class's name, even if the class already has another hash. */
+    public static Object hashedByName(Class<?> type) {
+        assignByName(type);
+        Object substitute = new Object();
+        ObjectHeader.assignHash(substitute, hashOfName(type));
+        return substitute;
+    }
+
+    private static long hashOfName(Class<?> type) {
+        return Mix64.mix(type.getName().hashCode());
     }
 
     /**

@@ -46,6 +46,9 @@ class BoundaryTest {
     /** The classes of the JDK, each with the name of its module. */
     private static final Map<ClassNode, String> MODULES = new LinkedHashMap<>();
 
+    /** The classes with a final static field that holds a mutable object. */
+    private static final Set<String> WITH_MUTABLE_CONSTANTS = new HashSet<>();
+
     @BeforeAll
     static void readJdk() throws IOException {
         for (ModuleReference module : ModuleFinder.ofSystem().findAll()) {
@@ -55,8 +58,13 @@ class BoundaryTest {
                     try (InputStream in = reader.open(file).orElseThrow()) {
                         byte[] bytes = in.readAllBytes();
                         boolean needsCode = file.startsWith("sun/nio/") || file.startsWith("java/io/")
+                                || file.startsWith("java/util/")
                                 || TIME_METHODS.stream().anyMatch(new String(bytes, ISO_8859_1)::contains);
-                        MODULES.put(Code.read(bytes, needsCode ? 0 : ClassReader.SKIP_CODE), name);
+                        ClassNode type = Code.read(bytes, needsCode ? 0 : ClassReader.SKIP_CODE);
+                        MODULES.put(type, name);
+                        if (MutableConstants.areIn(bytes)) {
+                            WITH_MUTABLE_CONSTANTS.add(type.name);
+                        }
                     }
                 }
             }
@@ -99,6 +107,12 @@ class BoundaryTest {
     }
 
     @Test
+    void eachClassWithMutableObjectsInFinalStaticFieldsIsKnown() throws IOException {
+        assertEquals(Set.of(),
+                unknown("Classes with static fields", type -> WITH_MUTABLE_CONSTANTS.contains(type.name)));
+    }
+
+    @Test
     void eachClassThatUsesTheRealClockIsKnown() throws IOException {
         assertEquals(Set.of(), unknown("Classes that use the real clock", type -> !JdkRewriter.isCaller(type.name)
                 && callsOf(type)
@@ -108,6 +122,15 @@ class BoundaryTest {
     private static Stream<MethodInsnNode> callsOf(ClassNode type) {
         return type.methods.stream().flatMap(method -> Stream.of(method.instructions.toArray()))
                 .filter(MethodInsnNode.class::isInstance).map(MethodInsnNode.class::cast);
+    }
+
+    @Test
+    void eachClassThatHashesTheKeysOfATableIsRewritten() {
+        assertEquals(List.of(), MODULES.keySet().stream()
+                .filter(type -> !JdkRewriter.isCaller(type.name))
+                .filter(type -> type.methods.stream().anyMatch(method -> Stream.of(method.instructions.toArray())
+                        .anyMatch(one -> one instanceof MethodInsnNode call && KeySites.hashesKey(type, method, call))))
+                .map(type -> type.name).toList());
     }
 
     @Test
