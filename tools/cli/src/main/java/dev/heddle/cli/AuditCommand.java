@@ -33,8 +33,8 @@ import picocli.CommandLine.Parameters;
 /** {@code heddle audit}: repeats executions in different environments and compares them. */
 @Command(name = "audit", description = {
     "Check that a target is deterministic.",
-    "Repeats executions in JVMs with different hash codes, locales, time zones and compilers. Shows the first"
-            + " difference, and exits with 11 if there is one."})
+    "Repeats executions in JVMs with different hash codes, class archives, locales, time zones and compilers."
+            + " Shows the first difference, and exits with 11 if there is one."})
 final class AuditCommand extends Subcommand {
     static final int DEFAULT_EXECUTIONS = 20;
 
@@ -162,6 +162,7 @@ final class AuditCommand extends Subcommand {
         lines.add("  suspects:");
         lines.add("    an object that the scenario method created, such as a random generator, or its identity hash");
         lines.add("    iteration over a HashMap or HashSet whose keys outlive an execution");
+        lines.add("    the hash code of a JDK class, such as String.class, which depends on the JVM's class archive");
         lines.add("    a real file, or a clock that Heddle does not control");
         return lines;
     }

@@ -3,6 +3,7 @@ package dev.heddle.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.cases.ArchivedHash;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +62,13 @@ class AuditCommandTest {
         assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
         assertTrue(run.out().contains("HashSet whose keys outlive an execution"), run.out());
         assertTrue(run.out().lines().reduce((a, b) -> b).orElseThrow().contains("--seed="), run.out());
+    }
+
+    @Test
+    void aDependenceOnTheClassArchiveIsNoticed() {
+        CliRun run = CliRun.withTestClasses("audit", ArchivedHash.class.getName(), "--executions", "1");
+        assertEquals(ExitCode.DIVERGED, run.exit(), run.toString());
+        assertTrue(run.out().contains("without a class archive"), run.out());
     }
 
     @Test

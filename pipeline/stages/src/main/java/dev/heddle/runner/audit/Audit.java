@@ -33,14 +33,20 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
      * always has a different date than the local zone.
      */
     private static final List<Other> OTHERS = List.of(
-            new Other("a JVM with random hash codes, in Turkish, at UTC+14",
-                    List.of("-XX:hashCode=0"), Region.of("tr-TR", "Pacific/Kiritimati")),
+            new Other("a JVM with random hash codes, without a class archive, in Turkish, at UTC+14",
+                    List.of("-XX:hashCode=0", withoutClassArchive()), Region.of("tr-TR", "Pacific/Kiritimati")),
             new Other("a JVM with equal hash codes, C1 compiler only, in Arabic, at UTC-12",
                     List.of("-XX:hashCode=2", "-XX:TieredStopAtLevel=1"), Region.of("ar-EG", "Etc/GMT+12")),
             new Other("a JVM with addresses as hash codes",
                     List.of("-XX:hashCode=1"), Region.of("en-US", "UTC")));
 
     private record Other(String description, List<String> flags, Region region) {}
+
+    /** Returns the flag that disables the class archive. A JVM rejects {@code -Xshare} beside a flag for AOT caches. */
+    private static String withoutClassArchive() {
+        boolean usesAot = FreshJvm.inheritedFlags().stream().anyMatch(flag -> flag.matches("-XX:AOT(Cache|Mode)=.*"));
+        return usesAot ? "-XX:AOTMode=off" : "-Xshare:off";
+    }
 
     /**
      * The result of a determinism check.
