@@ -41,7 +41,8 @@ scoreboard-1     13  checks/scoreboard
 scoreboard-2     27  checks/scoreboard
 scoreboard-3     24  checks/scoreboard
 scoreboard-4     16  checks/scoreboard
-edits            15  checks/edits|harness|pipeline"
+edits            15  checks/edits|harness|pipeline
+thread-kinds      6  checks/(thread-kinds|consensus)|harness|simulator/jvm"
 
 MAIN_BUILDS=(gradle-guide sbt-guide sbt-multi-jvm sbt-play sbt-service sbt-specs2)
 
@@ -315,4 +316,12 @@ job_edits() {
     build
     step "the replays after each edit"
     checks/edits/run --parallel 2
+}
+
+job_thread_kinds() {
+    local parts
+    build
+    step "the executions with both kinds of thread"
+    mapfile -t parts < <(checks/thread-kinds/run --list)
+    in_parallel "${parts[@]/#/checks/thread-kinds/run }"
 }

@@ -4,6 +4,7 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.search.determinism.TraceComparison;
 import dev.heddle.harness.search.determinism.TraceComparison.Difference;
 import dev.heddle.harness.search.watchdog.HangGuard;
+import dev.heddle.jvm.fiber.Fibers;
 import dev.heddle.jvm.statics.Region;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
@@ -37,8 +38,8 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
                     List.of("-XX:hashCode=0", withoutClassArchive()), Region.of("tr-TR", "Pacific/Kiritimati")),
             new Other("a JVM with equal hash codes, C1 compiler only, in Arabic, at UTC-12",
                     List.of("-XX:hashCode=2", "-XX:TieredStopAtLevel=1"), Region.of("ar-EG", "Etc/GMT+12")),
-            new Other("a JVM with addresses as hash codes",
-                    List.of("-XX:hashCode=1"), Region.of("en-US", "UTC")));
+            new Other("a JVM with addresses as hash codes, and real threads",
+                    List.of("-XX:hashCode=1", "-D" + Fibers.REAL_THREADS + "=true"), Region.of("en-US", "UTC")));
 
     private record Other(String description, List<String> flags, Region region) {}
 
