@@ -129,7 +129,8 @@ public final class MachineLoad implements Deviations.Chooser, Preemptions.Preemp
         }
         boolean isStalled = canStop.getAsBoolean() && tryBeginStall(step -> step.receiver() == owner);
         if (isStalled) {
-            world.deviations().add(new Preempt(owner.name(), location, occurrence));
+            world.deviations()
+                    .add(new Preempt(owner.name(), location, occurrence).at(world.preemptions().pointOf(operation)));
         }
         return isStalled;
     }

@@ -175,7 +175,8 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
         }
         preempted = own;
         successor = chosen;
-        world.deviations().add(new Preempt(operation.owner().name(), location, occurrence));
+        world.deviations().add(
+                new Preempt(operation.owner().name(), location, occurrence).at(world.preemptions().pointOf(operation)));
         return true;
     }
 
