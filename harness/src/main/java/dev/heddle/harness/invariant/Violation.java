@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A violated invariant.
@@ -21,6 +22,7 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
     /** The suffix of {@link #kind} for an exception without a stack trace. It matches any location. */
     public static final String NOWHERE = "@?";
     private static final String REFINEMENT = ": ";
+    private static final Pattern LINE_NUMBER = Pattern.compile("(?<=\\.(?:java|scala|kt|groovy)):\\d+");
 
     /**
      * The wording of a violation, which is used only for output, and the facts behind it.
@@ -110,9 +112,18 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
         return new Violation(invariant, nodes, kind + REFINEMENT + detail, description);
     }
 
-    /** Returns true if this violation has a schedule's recorded signature, or {@link #refinedBy refines} it. */
+    /**
+     * Returns true if this violation has a schedule's recorded signature, or {@link #refinedBy refines} it. The line
+     * numbers in a signature do not count, because lines move.
+     */
     public boolean isRecordedAs(String signature) {
-        return sameSignature(signature) || signature().startsWith(signature + REFINEMENT);
+        return sameSignature(signature) || signature().startsWith(signature + REFINEMENT)
+                || withoutLines(signature()).equals(withoutLines(signature));
+    }
+
+    /** Removes the line numbers from the source locations in a signature, such as {@code Cart.java:41}. */
+    public static String withoutLines(String signature) {
+        return LINE_NUMBER.matcher(signature).replaceAll("");
     }
 
     /** Returns a copy with the advice for a {@linkplain Invariant#builtIn built-in} invariant. */

@@ -8,6 +8,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.error.UnknownCommandException;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +126,7 @@ public record MinimalRewrite(Replayer replayer, Schedule saved) {
         }
     }
 
-    /** Returns the number of events that a replay skips, or that miss their calls or operations. */
+    /** Returns the number of events that a replay skips, or that miss their calls, operations or steps. */
     private int misses(Variant variant) {
         Schedule schedule = variant.toSchedule(saved.header());
         try {
@@ -134,7 +135,8 @@ public record MinimalRewrite(Replayer replayer, Schedule saved) {
             if (!(replay.outcome() instanceof Outcome.Passed)) {
                 return NOT_FOLLOWED;
             }
-            return replay.skipped() + replayer.coordinator().world().preemptions().missed()
+            World world = replayer.coordinator().world();
+            return replay.skipped() + world.preemptions().missed() + world.deviations().missed()
                     + Retiming.missedCalls(replayer.coordinator(), Retiming.namedFaults(schedule)).size();
         } catch (UnknownCommandException unknown) {
             return NOT_FOLLOWED;

@@ -30,6 +30,7 @@ final class NearbyExecutions {
     private int count;
     private long steps;
     private Optional<NearbyExecution> best = Optional.empty();
+    private volatile Variant latest;
 
     /** @param isAccepted returns true if the user has accepted the last execution's violation, or all its questions */
     NearbyExecutions(Checker checker, Schedule saved, Predicate<Outcome> isAccepted) {
@@ -37,6 +38,7 @@ final class NearbyExecutions {
         this.saved = saved;
         this.isAccepted = isAccepted;
         coordinator = checker.coordinator();
+        latest = Variant.of(saved);
     }
 
     int count() {
@@ -49,6 +51,10 @@ final class NearbyExecutions {
 
     Optional<NearbyExecution> best() {
         return best;
+    }
+
+    Variant latest() {
+        return latest;
     }
 
     /** Returns true if no further execution can change the result. */
@@ -105,6 +111,7 @@ final class NearbyExecutions {
 
     private Outcome run(Variant variant, Strategy strategy) {
         count++;
+        latest = variant;
         try {
             return UnknownCommandException.alsoFromHooks(
                     () -> checker.replay(variant.toSchedule(saved.header()), strategy, StepListener.NONE));

@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
  *
  * <p>It first follows the schedule event for event: commands get today's fields, and messages, preemptions and faults
  * go to what they name. It then varies what a schedule leaves to chance: times, latencies, and the steps in between.
+ * The schedule of an existing test has neither commands nor times, and gets {@link DeviationVariants} instead.
  */
 public final class NearbySearch {
     /** The number of executions after which no further variant is begun. */
@@ -29,7 +30,7 @@ public final class NearbySearch {
     /** The number of steps after which no further variant is begun. Only executions under load get that far. */
     private static final long MAX_STEPS = 5_000_000;
     /** The seed decides which actors and links are slow, so most variants keep it. */
-    private static final double OTHER_SEED_PROBABILITY = 1.0 / 3;
+    static final double OTHER_SEED_PROBABILITY = 1.0 / 3;
 
     /**
      * The result of a search.
@@ -71,13 +72,21 @@ public final class NearbySearch {
         try {
             if (saved.isScript()) {
                 playVariantsOfScript();
+            } else if (coordinator.world().deviations().areEnabled()) {
+                searchDeviations(varies);
             } else {
                 search(varies);
             }
         } finally {
             calls.alwaysKeep(List.of());
+            coordinator.world().deviations().observe(null);
         }
         return new Result(executions.count(), executions.best(), followed);
+    }
+
+    /** Returns the variant that has begun last. Another thread may ask for it if the search hangs. */
+    public Variant latest() {
+        return executions.latest();
     }
 
     private void playVariantsOfScript() {
@@ -96,15 +105,27 @@ public final class NearbySearch {
         }
     }
 
+    private void searchDeviations(boolean varies) {
+        StepSites steps = new StepSites();
+        coordinator.world().deviations().observe(steps::add);
+        DeviationVariants variants = new DeviationVariants(saved, sites, steps, rng);
+        follow(NumberedEvent.allOf(saved), variants::follow);
+        // Only a violation could prove another thread right.
+        followed = followed.filter(execution -> variants.hasRecordedOwners(execution.attempted()));
+        while (varies && mayGoOn()) {
+            runOnce(variants.next(), FollowerStyle.eventForEvent(true));
+        }
+    }
+
     private void search(boolean varies) {
         CommandTranslation commands = new CommandTranslation(saved, coordinator);
-        follow(commands.first());
+        follow(commands.first(), sites::follow);
         if (varies && isTimed() && mayGoOn() && StartDelay.earlyRequests(coordinator.world()) > 0) {
             startDelayNanos = StartDelay.measure(commands.first(), this::earlyRequestsOf);
         }
         if (startDelayNanos > 0 && mayGoOn()) {
             Optional<NearbyExecution> undelayed = followed.filter(execution -> execution.lost().isEmpty());
-            follow(TimeVariation.delayed(commands.first(), startDelayNanos));
+            follow(TimeVariation.delayed(commands.first(), startDelayNanos), sites::follow);
             followed = undelayed.isPresent() ? undelayed : followed;
         }
         boolean mayHaveNewNames = varies && !isTimed() && !followed.orElseThrow().isEventForEvent() && mayGoOn();
@@ -143,14 +164,14 @@ public final class NearbySearch {
     }
 
     /** Follows the events, and again whenever an execution has shown a better operation for a preemption. */
-    private void follow(List<NumberedEvent> events) {
+    private void follow(List<NumberedEvent> events, UnaryOperator<List<NumberedEvent>> aim) {
         List<NumberedEvent> aimed = events;
         List<NumberedEvent> previous;
         do {
             previous = aimed;
             followed = Optional.of(runAtCalls(new Variant(saved.header().seed(), aimed),
                     FollowerStyle.eventForEvent(isTimed())));
-            aimed = sites.follow(events);
+            aimed = aim.apply(events);
         } while (!aimed.equals(previous) && mayGoOn());
     }
 

@@ -1,6 +1,7 @@
 package dev.heddle.harness.run.replay;
 
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.schedule.event.CodePoint;
@@ -21,17 +22,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntBinaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The operations that a schedule's preemptions may mean in today's code, as seen in the executions so far. */
 final class PreemptionSites {
     /** The number by which an operation's occurrence on its line may have grown. */
     private static final int FURTHER_OCCURRENCES = 3;
+    /** The same for an existing test, whose preemptions count all operations since its start. */
+    static final int FURTHER_OCCURRENCES_IN_TEST = 12;
     private static final int LESS_SIMILAR_ALTERNATIVES = 5;
     private static final double NEXT_RANK_PROBABILITY = 0.5;
     private static final double LESS_SIMILAR_PROBABILITY = 0.2;
+    private static final Pattern LINE = Pattern.compile(":[0-9]{1,9}$");
 
-    private final Schedule schedule;
+    private final Header header;
+    /** The preemptions to look for, by the numbers of their events. */
+    private final Map<Integer, Preempt> wanted = new HashMap<>();
     /** The operations that have followed each preemption, by the number of its event. */
     private final Map<Integer, Map<Place, CodePoint>> sites = new TreeMap<>();
 
@@ -40,7 +47,24 @@ final class PreemptionSites {
     private record Place(String owner, String location, int occurrence) {}
 
     PreemptionSites(Schedule schedule) {
-        this.schedule = schedule;
+        this(schedule.header(), NumberedEvent.allOf(schedule));
+    }
+
+    private PreemptionSites(Header header, List<NumberedEvent> events) {
+        this.header = header;
+        for (NumberedEvent event : events) {
+            if (At.plain(event.event()) instanceof Preempt preempt) {
+                wanted.put(event.number(), preempt);
+            }
+        }
+    }
+
+    /** Returns the operations seen so far for some of the preemptions, as if these had been recorded as given. */
+    PreemptionSites onlyFor(List<NumberedEvent> preemptions) {
+        PreemptionSites some = new PreemptionSites(header, preemptions);
+        some.sites.putAll(sites);
+        some.sites.keySet().retainAll(some.wanted.keySet());
+        return some;
     }
 
     /** The observer of one execution. */
@@ -51,7 +75,7 @@ final class PreemptionSites {
         void begin(int number, Preempt preempt, World world) {
             planned.put(number, new Planned(preempt));
             world.preemptions().observe(operation -> planned
-                    .forEach((own, state) -> collect(own, state, operation, world.preemptions())));
+                    .forEach((own, state) -> collect(own, state, operation, world)));
         }
 
         boolean hasHit(int number) {
@@ -64,17 +88,18 @@ final class PreemptionSites {
             return Objects.requireNonNull(planned.get(number)).asHappened;
         }
 
-        private void collect(int number, Planned state, Preemptions.Reached operation, Preemptions preemptions) {
+        private void collect(int number, Planned state, Preemptions.Reached operation, World world) {
             Preempt recorded = recorded(number);
             String owner = operation.owner().name();
             if (!Event.nodeOf(owner).equals(Event.nodeOf(recorded.owner()))) {
                 return;
             }
             Place place = state.count(owner, operation.site().location());
+            int further = world.deviations().areEnabled() ? FURTHER_OCCURRENCES_IN_TEST : FURTHER_OCCURRENCES;
             if (place.occurrence <= FURTHER_OCCURRENCES
-                    || Math.abs(place.occurrence - recorded.occurrence()) <= FURTHER_OCCURRENCES) {
+                    || Math.abs(place.occurrence - recorded.occurrence()) <= further) {
                 sites.computeIfAbsent(number, first -> new LinkedHashMap<>())
-                        .computeIfAbsent(place, _ -> preemptions.pointOf(operation));
+                        .computeIfAbsent(place, _ -> world.preemptions().pointOf(operation));
             }
         }
     }
@@ -109,7 +134,7 @@ final class PreemptionSites {
     }
 
     private Preempt recorded(int number) {
-        return (Preempt) At.plain(schedule.events().get(number - 1));
+        return Objects.requireNonNull(wanted.get(number));
     }
 
     /** Moves each preemption to an operation with its recorded access, in its method or else in its file. */
@@ -204,7 +229,8 @@ final class PreemptionSites {
         int line = lineOf(recorded.location()) + lineOffset;
         List<Preempt> all = sites.getOrDefault(number, Map.of()).entrySet().stream()
                 .map(site -> movedTo(recorded, site.getKey(), site.getValue())).sorted(bySimilarity(recorded)
-                        .thenComparingInt(candidate -> Math.abs(lineOf(candidate.location()) - line)))
+                        .thenComparingInt(candidate -> Math.abs(lineOf(candidate.location()) - line))
+                        .thenComparingInt(candidate -> Math.abs(candidate.occurrence() - recorded.occurrence())))
                 .toList();
         // All threads of a pool pass the same operations, and would crowd out the other lines.
         Map<Place, Preempt> firstOwners = new LinkedHashMap<>();
@@ -223,9 +249,9 @@ final class PreemptionSites {
 
     private Preempt movedTo(Preempt recorded, Place place, CodePoint point) {
         // The usual length depends on the location, and must not change with it.
-        long usualNanos = SimulatedTime.preemptionNanos(schedule.header().seed(), recorded.location());
-        boolean keepsLength = recorded.nanos() > 0 || !schedule.header().timing().simulated()
-                || usualNanos == SimulatedTime.preemptionNanos(schedule.header().seed(), place.location);
+        long usualNanos = SimulatedTime.preemptionNanos(header.seed(), recorded.location());
+        boolean keepsLength = recorded.nanos() > 0 || !header.timing().simulated()
+                || usualNanos == SimulatedTime.preemptionNanos(header.seed(), place.location);
         return new Preempt(place.owner, place.location, place.occurrence, recorded.steps(),
                 keepsLength ? recorded.nanos() : usualNanos, point);
     }
@@ -242,12 +268,12 @@ final class PreemptionSites {
                 || (!method.isEmpty() && method.equals(candidate.point().method()));
     }
 
-    private static String fileOf(String location) {
-        return location.replaceFirst(":[0-9]{1,9}$", "");
+    static String fileOf(String location) {
+        return LINE.matcher(location).replaceFirst("");
     }
 
     /** Returns 0 for a location without a line. */
-    private static int lineOf(String location) {
+    static int lineOf(String location) {
         int start = fileOf(location).length() + 1;
         return start < location.length() ? Integer.parseInt(location.substring(start)) : 0;
     }

@@ -15,9 +15,22 @@ import java.util.function.UnaryOperator;
 public record SpuriousWakeup(String owner, String location, int occurrence) implements Event.External, Action {
     public static final Verb VERB = new Verb("spurious-wakeup n1/cache at Cache.java:41", SpuriousWakeup::read);
 
+    /** The beginning of the label of a wait's {@link #step}, which its location follows. */
+    public static final String WAIT = "wait at ";
+
+    /** Returns the wake-up of the wait with the given {@link #step}. */
+    public static SpuriousWakeup of(StepId wait) {
+        return new SpuriousWakeup(wait.owner(), wait.label().substring(WAIT.length()), wait.occurrence());
+    }
+
     private static SpuriousWakeup read(Form form, String rest) {
         Preempt point = Preempt.readPoint(form, rest);
         return new SpuriousWakeup(point.owner(), point.location(), point.occurrence());
+    }
+
+    /** Returns the name of the wait, in the form that steps have. */
+    public StepId step() {
+        return new StepId(owner, WAIT + location, occurrence);
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,7 @@ public final class Deviations {
     private static final long MAX_SLACK_MICROS = 1_000;
 
     private final Map<StepId, Integer> planned = new HashMap<>();
+    private final Set<StepId> missedSteps = new HashSet<>();
 
     /**
      * The deviations chosen by the search. Postponements are keyed by step, so that they can be extended later; all
@@ -56,6 +58,7 @@ public final class Deviations {
     private LoopThrottle throttle = new LoopThrottle(LoopThrottle.Mode.OFF);
 
     private @Nullable ObjLongConsumer<Node> onComputing;
+    private @Nullable Consumer<StepId> observer;
 
     /** The callbacks through which a search chooses deviations. */
     public interface Chooser {
@@ -89,6 +92,7 @@ public final class Deviations {
 
     void clear() {
         planned.clear();
+        missedSteps.clear();
         chosen.clear();
         chooser = null;
         plannedWakeups.clear();
@@ -111,6 +115,11 @@ public final class Deviations {
         if (onComputing != null) {
             onComputing.accept(node, cost.nanos() * times);
         }
+    }
+
+    /** Reports the steps and the {@linkplain SpuriousWakeup#step waits} of all later executions. Null ends that. */
+    public void observe(@Nullable Consumer<StepId> listener) {
+        observer = listener;
     }
 
     /** Lets a search choose the deviations for this execution. Must be called before the first step. */
@@ -142,6 +151,12 @@ public final class Deviations {
 
     public void plan(Postpone event) {
         planned.put(event.step(), event.micros());
+        missedSteps.add(event.step());
+    }
+
+    /** Returns the number of planned postponements whose steps have not occurred. */
+    public int missed() {
+        return missedSteps.size();
     }
 
     public void plan(SpuriousWakeup event) {
@@ -160,7 +175,11 @@ public final class Deviations {
 
     /** Called before the application waits. Returns true if the wait has to return at once. */
     public boolean wakesSpuriously(Endpoint owner, String location) {
-        SpuriousWakeup event = new SpuriousWakeup(owner.name(), location, owner.count("wait at " + location));
+        SpuriousWakeup event =
+                new SpuriousWakeup(owner.name(), location, owner.count(SpuriousWakeup.WAIT + location));
+        if (observer != null) {
+            observer.accept(event.step());
+        }
         if (chooser != null && chooser.wakesSpuriously()) {
             add(event);
             return true;
@@ -201,6 +220,12 @@ public final class Deviations {
         String name = pending instanceof Resumption ? pending.text() : label;
         pending.id = new StepId(pending.receiver().name(), name, pending.receiver().count(name));
         pending.usualNanos = usualNanos;
+        if (observer != null) {
+            observer.accept(pending.id);
+        }
+        if (!missedSteps.isEmpty()) {
+            missedSteps.remove(pending.id);
+        }
         int micros = chooser == null ? planned.getOrDefault(pending.id, 0) : chooser.postponement(pending);
         return micros == 0 ? usualNanos : postponeBy(pending, micros);
     }
