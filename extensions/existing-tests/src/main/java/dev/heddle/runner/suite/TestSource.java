@@ -65,7 +65,7 @@ public final class TestSource implements TargetSource {
 
             @Override
             public Target create(int nodes, NetworkKind network, List<String> bugs, SortedMap<String, String> options) {
-                return loader.target(loader.program(Interleaving.selection(subject, options)),
+                return loader.target(loader.program(Interleaving.selection(subject, options)).requiringTest(),
                         Interleaving.check(subject.tests().get(0), options).name());
             }
         };

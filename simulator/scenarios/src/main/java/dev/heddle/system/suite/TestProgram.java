@@ -7,12 +7,15 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.library.SpecialCase;
+import dev.heddle.harness.world.error.HookError;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A program that runs tests in one or more simulated JVMs. It handles one execution at a time. */
 public final class TestProgram {
@@ -26,8 +29,10 @@ public final class TestProgram {
     private final TestFramework framework;
     private final TestSelection selection;
     private final Predicate<String> application;
+    private final MovedProblems problems = new MovedProblems();
     private volatile TestProgress progress = new TestProgress(() -> 0);
     private volatile boolean dockerHidden;
+    private volatile boolean requiresTest;
 
     /** @param application accepts the names of the user's own classes */
     public TestProgram(
@@ -77,6 +82,12 @@ public final class TestProgram {
 
     public boolean isDockerHidden() {
         return dockerHidden;
+    }
+
+    /** Makes an execution end with an error if the test of an invariant does not exist. Returns this program. */
+    public TestProgram requiringTest() {
+        requiresTest = true;
+        return this;
     }
 
     /** Begins an execution, and returns its progress. */
@@ -143,48 +154,52 @@ public final class TestProgram {
         return result.jvm().isEmpty() ? failure : failure.in(result.jvm());
     }
 
-    /** Returns the invariant that a test's threads do not have the given problem. */
+    /** Returns the invariant that a test's threads do not have the given problem, even on other lines. */
     public Invariant threadsFinish(TestCheck check) {
+        return invariant(ThreadProblem.INVARIANT, check.test(), () -> null,
+                () -> problems.find(check, progress).map(problem -> problem.failure().violation()).orElse(null));
+    }
+
+    /** Returns the invariant that a test does not fail. */
+    public Invariant passes(String test) {
+        return invariant(TestFailure.INVARIANT, test, () -> {
+            TestResult result = progress.result(test);
+            return result == null || result.status() != TestResult.Status.FAILED ? null : failure(result).violation();
+        }, () -> null);
+    }
+
+    private Invariant invariant(
+            String id, String test, Supplier<@Nullable Violation> afterStep, Supplier<@Nullable Violation> atEnd) {
         return new Invariant() {
             @Override
             public String id() {
-                return ThreadProblem.INVARIANT;
+                return id;
             }
 
             @Override
             public Monitor newMonitor() {
                 return new Monitor() {
                     @Override
-                    public Violation afterStep(Cluster cluster, int acted) {
-                        return null;
+                    public @Nullable Violation afterStep(Cluster cluster, int acted) {
+                        return afterStep.get();
                     }
 
                     @Override
-                    public Violation atEnd(Cluster cluster, boolean afterRecovery) {
-                        return progress.problem(check).map(problem -> problem.failure().violation()).orElse(null);
+                    public @Nullable Violation atEnd(Cluster cluster, boolean afterRecovery) {
+                        checkHasRun(test);
+                        return atEnd.get();
                     }
                 };
             }
         };
     }
 
-    /** Returns the invariant that a test does not fail. */
-    public Invariant passes(String test) {
-        return new Invariant() {
-            @Override
-            public String id() {
-                return TestFailure.INVARIANT;
-            }
-
-            @Override
-            public Monitor newMonitor() {
-                return (cluster, acted) -> {
-                    TestResult result = progress.result(test);
-                    return result == null || result.status() != TestResult.Status.FAILED
-                            ? null
-                            : failure(result).violation();
-                };
-            }
-        };
+    private void checkHasRun(String test) {
+        // A fixture that fails or is skipped accounts for its tests.
+        boolean isMissing = progress.result(test) == null && progress.result(TestProgress.FIXTURE) == null;
+        if (requiresTest && isMissing && progress.isComplete() && !test.equals(TestProgress.FIXTURE)) {
+            throw HookError.wrong("the test " + className() + "#" + test,
+                    "does not exist; correct the schedule's target");
+        }
     }
 }
