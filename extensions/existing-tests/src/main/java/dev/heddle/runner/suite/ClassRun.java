@@ -42,9 +42,9 @@ final class ClassRun {
         this.selection = selection;
         this.files = files;
         this.stopped = stopped;
-        search = new ClassSearch(selection, files.options(), stopped);
+        search = new ClassSearch(selection, files.options(), files.listener()::note, stopped);
         verdicts = new ClassVerdicts(selection, files, stopped);
-        repetition = new ClassSearch(selection, files.options(), stopped);
+        repetition = new ClassSearch(selection, files.options(), _ -> {}, stopped);
         repeatedVerdicts = new ClassVerdicts(selection, files, stopped);
         // A class may be judged several times, and each run without Heddle starts a JVM.
         Map<TestSelection, Map<String, NormalRun.Result>> cache = new HashMap<>();

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Runs the tests of one class under many schedules, and tracks the progress.
@@ -23,6 +24,7 @@ import java.util.function.BooleanSupplier;
  */
 final class ClassSearch {
     private final SuiteOptions options;
+    private final Consumer<String> notes;
     private final TestRoster roster;
     private final ClassResults results;
     private final ClassExecutions runs;
@@ -43,8 +45,9 @@ final class ClassSearch {
     private volatile TestSelection upcoming;
 
     /** @param stopped returns true if the run has to end early */
-    ClassSearch(TestSelection selection, SuiteOptions options, BooleanSupplier stopped) {
+    ClassSearch(TestSelection selection, SuiteOptions options, Consumer<String> notes, BooleanSupplier stopped) {
         this.options = options;
+        this.notes = notes;
         roster = new TestRoster(selection);
         results = new ClassResults(selection.className(), options);
         runs = new ClassExecutions(options, results, stopped);
@@ -87,7 +90,7 @@ final class ClassSearch {
 
     private synchronized void runFirst(TestExecutor executor, long startNanos) {
         assert countedSchedules == 0 : "schedule 0 has already run";
-        new RegressionReplays(options, executor, results).run(roster.selection());
+        new RegressionReplays(options, executor, results, notes).run(roster.selection());
         if (options.plan().executions() > 0) {
             searchDefaultSchedule(executor);
         }

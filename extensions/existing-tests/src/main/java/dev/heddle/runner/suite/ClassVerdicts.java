@@ -292,10 +292,9 @@ final class ClassVerdicts {
             return of(test, Status.FIXED, tally, "now passes in its saved schedule; remove it from " + known.file(),
                     List.of());
         }
-        if (tally.executions == 0 && tally.passing != null && tally.passing.unreached() != null) {
-            return of(test, Status.INCONCLUSIVE, tally, "has a stale schedule",
-                    List.of("the schedule no longer matches: the code did not reach "
-                            + tally.passing.unreached().location() + " as recorded; search again to confirm a fix"));
+        if (tally.uncheckedSchedule.isPresent()) {
+            TestTally.Gap unchecked = tally.uncheckedSchedule.get();
+            return of(test, Status.INCONCLUSIVE, tally, unchecked.message(), List.of(unchecked.advice()));
         }
         UncontrolledBehavior denial = tally.passing == null ? null : tally.passing.progress().denial(test);
         return of(test, tally.passing == null ? Status.SKIPPED : Status.PASSED, tally, "",

@@ -1,10 +1,14 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.invariant.coverage.Caveats;
+import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.obligation.ObligationType;
+import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.schedule.ScheduleRewrite;
 import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestProgress;
@@ -14,31 +18,38 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** The replays of a class's saved schedules, which precede its search. */
+/** The replays of a class's saved schedules, and the searches near them, which precede the class's own search. */
 final class RegressionReplays {
     private final SuiteOptions options;
     private final TestExecutor executor;
     private final ClassResults results;
+    private final Consumer<String> notes;
 
-    RegressionReplays(SuiteOptions options, TestExecutor executor, ClassResults results) {
+    RegressionReplays(SuiteOptions options, TestExecutor executor, ClassResults results, Consumer<String> notes) {
         this.options = options;
         this.executor = executor;
         this.results = results;
+        this.notes = notes;
     }
 
     /** Replays the schedules of the selected tests. {@link Orphans} finds those whose test does not exist. */
     void run(TestSelection selection) {
-        for (Schedule kept : options.schedules()) {
-            TestSelection subject = Interleaving.subject(kept.header());
-            if (subject.className().equals(selection.className())) {
-                subject.tests().stream().filter(selection::includes).forEach(test -> replay(kept, selection, test));
-            }
+        options.kept().forEach(file -> replay(file.schedule(), Optional.of(file), selection));
+        options.known().schedules().forEach(known -> replay(known, Optional.empty(), selection));
+    }
+
+    /** @param file empty for the schedule of a known flaky test, which is neither stale nor rewritten */
+    private void replay(Schedule kept, Optional<ScheduleFile> file, TestSelection selection) {
+        TestSelection subject = Interleaving.subject(kept.header());
+        if (subject.className().equals(selection.className())) {
+            subject.tests().stream().filter(selection::includes).forEach(test -> replay(kept, file, selection, test));
         }
     }
 
-    private void replay(Schedule kept, TestSelection selection, String test) {
+    private void replay(Schedule kept, Optional<ScheduleFile> file, TestSelection selection, String test) {
         String className = selection.className();
         TestCheck check = Interleaving.check(test, kept.header().targetOptions());
         SuiteExecution execution = executor.replay(Interleaving.of(kept), check.name());
@@ -53,7 +64,10 @@ final class RegressionReplays {
             tally(test).addKept(test, execution);
             Caveats caveats = new Caveats(Set.copyOf(execution.progress().remarks()));
             tally(test).otherVersions.addAll(caveats.otherVersions(kept.header().servers()));
-            if (execution.passed(test) && !execution.failed(check.name()) && options.plan().executions() > 0
+            boolean isSilent = execution.passed(test) && !execution.failed(check.name());
+            boolean mayHideFailure = !kept.header().violation().isEmpty() || execution.unreached() != null;
+            boolean failsNearby = isSilent && mayHideFailure && searchNear(kept, file, check);
+            if (isSilent && !failsNearby && options.plan().executions() > 0
                     && options.known().hasSchedule(className + "#" + test)) {
                 confirmFix(check, execution.interleaving().selection());
             }
@@ -67,7 +81,52 @@ final class RegressionReplays {
         }
     }
 
-    /** Records the result of a test that the schedule was not saved for. It is judged as a search would judge it. */
+    /** Searches near a schedule, and updates its file if that was asked for. Returns true if it finds a problem. */
+    private boolean searchNear(Schedule kept, Optional<ScheduleFile> file, TestCheck check) {
+        NearbyOutcome nearby = NearbyOutcome.search(executor, kept, check, options.rewrites() && file.isPresent());
+        boolean hasProblem = nearby.suspect().isPresent() && addNearby(nearby.suspect().get(), check);
+        if (file.isEmpty() || executor.isStopped()) {
+            return hasProblem;
+        }
+        ScheduleFile saved = file.get();
+        if (nearby.lost().isPresent()) {
+            Divergence lost = nearby.lost().get();
+            markUnchecked(check.test(), saved, "has a stale schedule",
+                    "'" + lost.expected() + "' can no longer happen (" + saved.location(lost.event())
+                            + "); correct that line, or save the failure again on code that has the bug");
+        } else if (nearby.suspect().isPresent() && !hasProblem) {
+            markUnchecked(check.test(), saved, "has a schedule that could not be checked",
+                    "an execution near " + saved.name() + " failed or hung, but not when it was replayed; look for"
+                            + " state that outlives an execution");
+        } else if (nearby.rewritten().isPresent()) {
+            notes.accept(new ScheduleRewrite(saved, nearby.rewritten().get()).apply());
+        } else if (hasProblem && !options.rewrites()) {
+            notes.accept(saved.name() + " shows no failure as written, but an execution near it does; --rewrite, or"
+                    + " -Dheddle.rewrite=true in a build, updates the file");
+        }
+        return hasProblem;
+    }
+
+    /** Replays an execution of the search near a schedule, and records its problems. Returns false if it has none. */
+    private boolean addNearby(Interleaving suspect, TestCheck check) {
+        String test = check.test();
+        SuiteExecution execution = executor.replay(suspect, check.name());
+        boolean isTroubled = addProblems(check, execution).contains(test);
+        if (execution.tests().contains(test)) {
+            addOther(test, execution);
+        }
+        return isTroubled || execution.failed(test) || execution.uncontrolled(test) != null;
+    }
+
+    private void markUnchecked(String test, ScheduleFile saved, String message, String advice) {
+        String name = String.valueOf(saved.path().getFileName());
+        if (!options.plan().waivers().cover(ObligationType.REPLAYED, name)) {
+            tally(test).uncheckedSchedule = Optional.of(
+                    new TestTally.Gap(message, advice + ", or waive " + ObligationType.REPLAYED.nameFor(name)));
+        }
+    }
+
+    /** Records the result of a test in a schedule that was not saved for it, as a search would judge it. */
     private void addOther(String test, SuiteExecution execution) {
         Optional<SuiteExecution> inPractice = results.passInPractice(test, execution, executor);
         tally(test).addKept(test, inPractice.orElse(execution));
@@ -124,8 +183,8 @@ final class RegressionReplays {
     }
 
     /**
-     * Looks for another failing schedule for a known flaky test. Passing under the saved schedule is not enough,
-     * because that schedule no longer matches once source lines have moved.
+     * Looks for another failing schedule for a known flaky test. Passing near the saved schedule is not enough,
+     * because the same failure may have another cause.
      */
     private void confirmFix(TestCheck check, TestSelection tests) {
         String test = check.test();

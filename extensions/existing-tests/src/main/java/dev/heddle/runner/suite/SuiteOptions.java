@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The settings for a run of existing tests.
@@ -28,23 +27,24 @@ import java.util.stream.Stream;
  * @param out the directory for schedules and pages
  * @param replayCommand returns the command that replays a saved schedule
  * @param changes if present, only the tests that run these lines are searched
+ * @param rewrites true to update the kept schedules for today's code
  */
 public record SuiteOptions(
         TestClasses classes, InterleavingPlan plan, List<ScheduleFile> kept, AcceptedFailures known, Path out,
-        Function<Path, String> replayCommand, Optional<ChangedLines> changes) {
+        Function<Path, String> replayCommand, Optional<ChangedLines> changes, boolean rewrites) {
 
     /** Creates the options for a search of all tests. */
     public SuiteOptions(TestClasses classes, InterleavingPlan plan, List<ScheduleFile> kept, AcceptedFailures known,
             Path out, Function<Path, String> replayCommand) {
-        this(classes, plan, kept, known, out, replayCommand, Optional.empty());
+        this(classes, plan, kept, known, out, replayCommand, Optional.empty(), false);
     }
 
     public SuiteOptions with(SuiteBudget budget) {
-        return new SuiteOptions(classes, plan.with(budget), kept, known, out, replayCommand, changes);
+        return new SuiteOptions(classes, plan.with(budget), kept, known, out, replayCommand, changes, rewrites);
     }
 
     public SuiteOptions with(ChangedLines lines) {
-        return new SuiteOptions(classes, plan, kept, known, out, replayCommand, Optional.of(lines));
+        return new SuiteOptions(classes, plan, kept, known, out, replayCommand, Optional.of(lines), rewrites);
     }
 
     /** Returns the options derived from the user's settings. */
@@ -53,7 +53,8 @@ public record SuiteOptions(
         Optional<ScheduleFile> only = values.find(Settings.SCHEDULE).map(file -> read(file.toString()));
         List<ScheduleFile> kept = only.map(List::of).orElseGet(() -> regressions(values.get(Settings.REGRESSIONS)));
         AcceptedFailures known = only.isPresent() ? values.accepted().forReplay() : values.accepted();
-        return new SuiteOptions(classes, InterleavingPlan.of(values), kept, known, out, replayCommand);
+        return new SuiteOptions(classes, InterleavingPlan.of(values), kept, known, out, replayCommand, Optional.empty(),
+                values.get(Settings.REWRITE));
     }
 
     /** Returns the test schedules in a directory, which need not exist. */
@@ -81,11 +82,6 @@ public record SuiteOptions(
     /** Returns the test that a schedule belongs to. */
     public static TestSelection subject(Schedule schedule) {
         return Interleaving.subject(schedule.header());
-    }
-
-    /** Returns the schedules that are replayed before a class is searched. */
-    List<Schedule> schedules() {
-        return Stream.concat(kept.stream().map(ScheduleFile::schedule), known.schedules().stream()).toList();
     }
 
     /**

@@ -8,11 +8,13 @@ import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.run.replay.Replayer;
 import dev.heddle.harness.run.replay.ScheduleReplay;
 import dev.heddle.harness.run.trace.ExecutionRecord;
 import dev.heddle.harness.run.trace.ExecutionRecorder;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.schedule.event.SpuriousWakeup;
 import dev.heddle.harness.search.ExecutionProfiler;
@@ -223,6 +225,34 @@ final class TestExecutor implements AutoCloseable {
         return new Recorded(replay(interleaving, focus, recorder), recorder.record());
     }
 
+    /**
+     * Runs work that replays schedules of one test in a row, so that only each step has a time limit. Returns empty if
+     * the work does, or if it hung or was stopped. The classes are then reloaded.
+     */
+    <T> Optional<T> withReplayer(Schedule schedule, String focus, Function<Replayer, Optional<T>> work) {
+        closeCoordinator();
+        Interleaving interleaving = Interleaving.of(schedule);
+        Target target = load().target(load().program(interleaving.selection()), focus);
+        Replayer replayer = new Replayer(target, target.invariants(), optionsOf(interleaving));
+        Watchdog.Limit ofStep = limitOfStep(TestProgram.patience(interleaving.seed()));
+        Optional<T> result = Optional.empty();
+        try {
+            result = HangGuard.call(() -> work.apply(replayer),
+                    List.of(new Watchdog.Progress(replayer.coordinator()::heartbeat, step -> ofStep, false)),
+                    control::stopRequested);
+        } catch (UncontrolledException | HookError | CancellationException cutShort) {
+            // The caller replays the last execution, which reports the cause.
+        } finally {
+            if (result.isPresent()) {
+                replayer.close();
+            } else {
+                replayer.coordinator().world().threads().abort();
+                reload();
+            }
+        }
+        return result;
+    }
+
     /** Returns the lines of a source file such as {@code CartTest.java}, or an empty list. */
     List<String> source(String file) {
         return loaders.stream().map(one -> one.code().source(file)).filter(lines -> !lines.isEmpty()).findFirst()
@@ -348,14 +378,17 @@ final class TestExecutor implements AutoCloseable {
     /** Returns the per-step and per-test limits. The per-test limit also ends a loop that sleeps or sends. */
     private List<Watchdog.Progress> measures(Opened own, long seed) {
         double patience = hurried ? HURRIED : TestProgram.patience(seed);
-        Watchdog.Limit ofStep =
-                Watchdog.Limit.ofStep("the test has been running without blocking", MORE_TIME).times(patience);
+        Watchdog.Limit ofStep = limitOfStep(patience);
         Watchdog.Limit ofTest = Watchdog.Limit.ofManySteps("the test has kept a core busy", MORE_TIME).times(patience);
         Watchdog.Limit withLeftovers = Watchdog.Limit.ofManySteps("work from earlier tests has kept a core busy",
                 "stop each test's threads and actors when it ends").times(patience * WITH_LEFTOVERS);
         return List.of(new Watchdog.Progress(own.coordinator::heartbeat, step -> ofStep, false),
                 new Watchdog.Progress(() -> position(own.program.progress()), test -> ofTest, true),
                 new Watchdog.Progress(() -> own.program.progress().count() + 1, test -> withLeftovers, true));
+    }
+
+    private static Watchdog.Limit limitOfStep(double patience) {
+        return Watchdog.Limit.ofStep("the test has been running without blocking", MORE_TIME).times(patience);
     }
 
     private static long position(TestProgress progress) {
@@ -408,10 +441,14 @@ final class TestExecutor implements AutoCloseable {
             TestLoader current = load();
             TestProgram program = current.program(interleaving.selection());
             Target target = current.target(program, focus);
-            RunOptions options = OPTIONS.withTiming(interleaving.timing()).withReal(interleaving.real());
+            RunOptions options = optionsOf(interleaving);
             opened = new Opened(interleaving, focus, program, new Coordinator(target, target.invariants(), options));
         }
         return opened;
+    }
+
+    private static RunOptions optionsOf(Interleaving interleaving) {
+        return OPTIONS.withTiming(interleaving.timing()).withReal(interleaving.real());
     }
 
     private void closeCoordinator() {

@@ -28,6 +28,8 @@ final class TestTally {
     boolean skipped;
     /** The evidence that this concurrent test lacks, because its search has ended early or was incomplete. */
     Optional<Gap> gap = Optional.empty();
+    /** The reason why a regression schedule of this test could not be checked. */
+    Optional<Gap> uncheckedSchedule = Optional.empty();
     /** A failing execution, preferably one in which no other test failed first; or null. */
     @Nullable
     SuiteExecution failing;

@@ -227,7 +227,7 @@ public final class Settings {
             "Copy a failure into the regression directory.");
 
     public static final Setting<Boolean> REWRITE = add("rewrite",
-            new Role(SCENARIOS, PROCESS, FAILURES),
+            new Role(BOTH, PROCESS, FAILURES),
             FLAG,
             "Update the regression schedules for today's code. A schedule that fails will still fail.");
 

@@ -33,7 +33,7 @@ class ClassSearchTest {
                 new InterleavingPlan(1, null, executions, InterleavingPlan.UNTIMED),
                 Stream.of(kept).map(one -> ScheduleFile.of(Path.of("unused"), one)).toList(),
                 AcceptedFailures.NONE, Path.of("unused"), Path::toString);
-        ClassSearch search = new ClassSearch(select(name), options, () -> false);
+        ClassSearch search = new ClassSearch(select(name), options, _ -> {}, () -> false);
         IntStream.range(0, executions).forEach(number -> search.run(EXECUTOR, number));
         return search;
     }

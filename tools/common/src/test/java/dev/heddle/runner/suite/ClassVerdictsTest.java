@@ -60,7 +60,7 @@ class ClassVerdictsTest {
         SuiteOptions options = new SuiteOptions(TestClasses.of(getClass()), plan, List.of(), AcceptedFailures.NONE,
                 directory, Path::toString);
         TestSelection tests = TestSelection.parse("dev.heddle.awkward.threads.DeadlocksInVector");
-        ClassSearch search = new ClassSearch(tests, options, () -> false);
+        ClassSearch search = new ClassSearch(tests, options, _ -> {}, () -> false);
         try (TestExecutor executor = new TestExecutor(options.classes(), RunControl.NONE)) {
             search.run(executor, 0);
             ClassVerdicts.Result result =
@@ -91,7 +91,7 @@ class ClassVerdictsTest {
         SuiteOptions options = new SuiteOptions(TestClasses.of(getClass()), plan, List.of(), AcceptedFailures.NONE,
                 directory, Path::toString);
         TestSelection tests = TestSelection.parse("dev.heddle.awkward.UnluckyDraw");
-        ClassSearch search = new ClassSearch(tests, options, () -> false);
+        ClassSearch search = new ClassSearch(tests, options, _ -> {}, () -> false);
         try (TestExecutor executor = new TestExecutor(options.classes(), RunControl.NONE)) {
             IntStream.range(0, EXECUTIONS).forEach(number -> search.run(executor, number));
             TestVerdict flaky = new ClassVerdicts(tests, new FailureFiles(options, listener), () -> false)

@@ -383,8 +383,9 @@ class WholeBuildTest {
         TestVerdict stale = replay(fixed.with(List.of(new Preempt(TestNode.NAME, "Mixed.java:999", 1))), "joins");
 
         assertEquals(Status.INCONCLUSIVE, stale.status());
-        assertEquals(List.of("the schedule no longer matches: the code did not reach Mixed.java:999 as recorded; search"
-                + " again to confirm a fix"), stale.details());
+        assertEquals(List.of("'at 0s preempt test at Mixed.java:999' can no longer happen ("
+                + directory.resolve("kept.schedule") + ":8); correct that line, or save the failure again on code that"
+                + " has the bug, or waive replayed:kept.schedule"), stale.details());
         assertEquals(List.of(), replay(fixed, "joins").details());
     }
 
@@ -477,7 +478,7 @@ class WholeBuildTest {
                 name + "\n  fails with AssertionFailedError at RarelyPasses.expectsTheOtherThreadToBeSlow+3");
         SuiteOptions options = options(new InterleavingPlan(1, null, 1, InterleavingPlan.UNTIMED), accepted(false));
         TestSelection test = TestSelection.parse(name);
-        ClassSearch search = new ClassSearch(test, options, () -> false);
+        ClassSearch search = new ClassSearch(test, options, _ -> {}, () -> false);
         search.run(executor(), 0);
 
         TestVerdict verdict = new ClassVerdicts(test, new FailureFiles(options, listener), () -> false)
