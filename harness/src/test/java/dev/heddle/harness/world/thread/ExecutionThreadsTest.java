@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,18 @@ class ExecutionThreadsTest {
                 () -> assertSame(own, Thread.currentThread()));
         assertEquals(List.of("sleeps", "n1 -> n2 meanwhile", "awake", "over"), bench.log);
         assertEquals(2, threads.stream().distinct().count());
+    }
+
+    /** The first fiber needs a self-test, for which the first thread parks. */
+    @Test
+    void theWatchdogFindsTheRunningThreadAfterTheFirstOneHasParkedElsewhere() {
+        bench.world.threads().useFibers(thread -> {
+            LockSupport.parkNanos(thread, 1);
+            return null;
+        });
+        Thread own = Thread.currentThread();
+        ToyMessage nap = nap();
+        run(() -> bench.apply(nap), () -> assertSame(Thread.currentThread(), ExecutionThreads.runningFor(own)));
     }
 
     /** The message whose handler sleeps is no longer the next event, although its step has not ended. */

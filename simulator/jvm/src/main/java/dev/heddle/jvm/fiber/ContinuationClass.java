@@ -66,7 +66,8 @@ final class ContinuationClass implements Opcodes {
     }
 
     private static void addNewScope(ClassWriter type) {
-        MethodVisitor code = type.visitMethod(ACC_STATIC, "newScope", "(Ljava/lang/String;)L" + SCOPE + ";", null, null);
+        MethodVisitor code =
+                type.visitMethod(ACC_STATIC, "newScope", "(Ljava/lang/String;)L" + SCOPE + ";", null, null);
         code.visitTypeInsn(NEW, SCOPE);
         code.visitInsn(DUP);
         code.visitVarInsn(ALOAD, 0);

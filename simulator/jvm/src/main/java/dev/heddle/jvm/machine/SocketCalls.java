@@ -15,6 +15,7 @@ import dev.heddle.jvm.process.Denials;
 import dev.heddle.jvm.process.ExpectedPeers;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.jvm.thread.WaitingThreads;
@@ -29,7 +30,9 @@ import java.util.List;
 
 /** The interceptions that redirect the JDK's sockets and host names to the simulation's {@link TcpNetwork}. */
 public final class SocketCalls {
-
+    private static final String DATAGRAM_SOCKET = "java.net.NetMulticastSocket";
+    private static final long DATAGRAM_IMPL =
+            Memory.offset(Class.forName(Object.class.getModule(), DATAGRAM_SOCKET), "impl");
     private static final String LOCALHOST = "localhost";
     private static final int POSTGRES_PORT = 5432;
     private static final SimulatedSockets SOCKETS = new SimulatedSockets(SocketCalls::caller);
@@ -67,6 +70,16 @@ public final class SocketCalls {
     @Intercept.Read("java.net.DatagramSocket.factory")
     public static DatagramSocketImplFactory datagramSocketFactory(DatagramSocketImplFactory real) {
         return Instructions.isSimulated() ? SOCKETS::createDatagramSocketImpl : real;
+    }
+
+    public static boolean hasClosedItself(Object socket) {
+        return SimulatedSockets.isClosed(Memory.UNSAFE.getReference(socket, DATAGRAM_IMPL));
+    }
+
+    /** An interrupt can close a datagram socket. The JDK expects that only of its own implementation. */
+    @Intercept.Body(value = DATAGRAM_SOCKET + ".isClosed", when = "hasClosedItself")
+    public static boolean isClosed() {
+        return true;
     }
 
     /** Keeps {@code HttpURLConnection} connections out of the JDK's pool, which all processes would share. */

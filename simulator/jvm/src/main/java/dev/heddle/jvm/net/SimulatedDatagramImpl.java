@@ -96,6 +96,10 @@ final class SimulatedDatagramImpl extends DatagramSocketImpl {
         return state.bound == null ? 0 : state.bound.getPort();
     }
 
+    boolean isClosed() {
+        return state.isClosed();
+    }
+
     @Override
     protected void close() {
         state.close();

@@ -43,6 +43,11 @@ public final class SimulatedSockets extends SelectorProvider implements SocketIm
         return new SimulatedDatagramImpl(state);
     }
 
+    /** Returns true for a result of {@link #createDatagramSocketImpl} that has been closed. */
+    public static boolean isClosed(Object impl) {
+        return impl instanceof SimulatedDatagramImpl simulated && simulated.isClosed();
+    }
+
     @Override
     public AbstractSelector openSelector() {
         return new SimulatedSelector(this, caller.get().newWaitQueue());

@@ -117,6 +117,10 @@ class SocketState {
         return new SocketTimeoutException(operation + " timed out");
     }
 
+    boolean isClosed() {
+        return closed;
+    }
+
     void requireOpen() throws SocketException {
         if (closed) {
             throw new SocketException("Socket closed");
