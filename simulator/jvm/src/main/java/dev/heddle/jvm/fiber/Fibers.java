@@ -37,8 +37,8 @@ public final class Fibers {
     }
 
     /**
-     * Returns a fiber for a new thread, or null if fibers are disabled or the thread needs a stack of its own size. Must
-     * be called outside of any simulation.
+     * Returns a fiber for a new thread, or null if fibers are disabled or the thread needs a stack of its own size.
+     * Must be called outside of any simulation.
      */
     public static @Nullable Fiber create(Thread thread) {
         if (!areEnabled() || ThreadInternals.hasOwnStackSize(thread)) {
