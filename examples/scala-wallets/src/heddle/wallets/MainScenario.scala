@@ -9,7 +9,7 @@ import scala.concurrent.duration._
 object MainScenario {
   def scenario: Scenario = {
     val database = Postgres.at("jdbc:postgresql://db:5432/wallets").script("schema.sql")
-    Scenario.processes(Scenario.process("n1", Main.main(_)))
+    Scenario.processes(Scenario.process("n1", "wallets.Main"))
       .uses(database)
       .clientsSend(rng => s"POST /transfers/ann/bob/${rng.between(1, 9)}")
       .eventually("no-money-lost", 1.minute, _ => database.rows("SELECT sum(cents) FROM wallets").head.contains(1000L))

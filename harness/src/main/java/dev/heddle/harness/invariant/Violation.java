@@ -112,13 +112,14 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
         return new Violation(invariant, nodes, kind + REFINEMENT + detail, description);
     }
 
-    /**
-     * Returns true if this violation has a schedule's recorded signature, or {@link #refinedBy refines} it. The line
-     * numbers in a signature do not count, because lines move.
-     */
+    /** Returns true if this violation has a schedule's recorded signature, or {@link #refinedBy refines} it. */
     public boolean isRecordedAs(String signature) {
-        return sameSignature(signature) || signature().startsWith(signature + REFINEMENT)
-                || withoutLines(signature()).equals(withoutLines(signature));
+        return sameSignature(signature) || signature().startsWith(signature + REFINEMENT);
+    }
+
+    /** Like {@link #isRecordedAs}, but ignores line numbers. Another violation in the same file may pass this test. */
+    public boolean mayBeRecordedAs(String signature) {
+        return isRecordedAs(signature) || withoutLines(signature()).equals(withoutLines(signature));
     }
 
     /** Removes the line numbers from the source locations in a signature, such as {@code Cart.java:41}. */

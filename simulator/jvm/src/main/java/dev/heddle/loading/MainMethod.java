@@ -86,7 +86,7 @@ public final class MainMethod {
                 return constructor;
             }
         }
-        throw cannotInstantiate(type, "has no constructor without parameters that is not private", "add one");
+        throw cannotInstantiate(type, "has no non-private constructor without parameters", "add one");
     }
 
     private static LoadingException cannotInstantiate(Class<?> type, String reason, String fix) {

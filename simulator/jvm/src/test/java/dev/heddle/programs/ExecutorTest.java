@@ -26,6 +26,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -189,5 +190,33 @@ class ExecutorTest {
             pool.shutdown();
             note(pool.awaitTermination(1, SECONDS));
         }).withSteps().transcripts(1).get(0));
+    }
+
+    @Test
+    void anInterruptEndsTheWaitForTheCommonPoolsTermination() {
+        assertEquals("interrupted at 1s", transcript(() -> {
+            ForkJoinPool.commonPool().execute(Simulation.unchecked(() -> Thread.sleep(5_000)));
+            Thread waiter = Simulation.start("waiter", () -> {
+                try {
+                    note(ForkJoinPool.commonPool().awaitTermination(1, TimeUnit.MINUTES));
+                } catch (InterruptedException e) {
+                    noteTime("interrupted");
+                }
+            });
+            Thread.sleep(1_000);
+            waiter.interrupt();
+        }));
+    }
+
+    @Test
+    void tasksThatAwaitQuiescenceDoNotWaitForEachOther() {
+        assertEquals("true at 1s\ntrue at 1s", transcript(() -> {
+            for (int i = 0; i < 2; i++) {
+                ForkJoinPool.commonPool().execute(Simulation.unchecked(() -> {
+                    Thread.sleep(1_000);
+                    noteTime(ForkJoinPool.commonPool().awaitQuiescence(1, TimeUnit.MINUTES));
+                }));
+            }
+        }));
     }
 }

@@ -5,8 +5,10 @@ import static dev.heddle.jvm.testing.Simulation.noteTime;
 import static dev.heddle.jvm.testing.Simulation.start;
 import static dev.heddle.jvm.testing.Simulation.unchecked;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.jvm.fiber.Fibers;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
@@ -186,6 +188,49 @@ class FiberTest {
 
     private static int descend(int levels) {
         return levels == 0 ? 0 : 1 + descend(levels - 1);
+    }
+
+    private static void sleepAt(int depth) throws InterruptedException {
+        if (depth == 0) {
+            Thread.sleep(1_000);
+        } else {
+            sleepAt(depth - 1);
+        }
+    }
+
+    /** Moving a stack to the heap takes more of the stack, in proportion to its frames. */
+    @Test
+    void aThreadCanWaitWithADeepStack() {
+        assertEquals("awake at 1s", onBothKinds(() -> start("deep", () -> {
+            sleepAt(6_000);
+            noteTime("awake");
+        })));
+    }
+
+    @Test
+    void aThreadThatCannotBeStartedEndsTheExecution() {
+        assertThrows(OutOfMemoryError.class,
+                () -> new Simulation(() -> new Thread(null, () -> {}, "huge", 1L << 50).start()).transcripts(1));
+    }
+
+    /** Uses reflection, because {@code StructuredTaskScope} is a preview API. */
+    private static void forkUntilCrash() throws ReflectiveOperationException, InterruptedException {
+        Class<?> type = Class.forName("java.util.concurrent.StructuredTaskScope");
+        Object scope = type.getMethod("open").invoke(null);
+        while (true) {
+            // The crash finds some subtasks that have not begun.
+            type.getMethod("fork", Runnable.class).invoke(scope, (Runnable) () -> {});
+            Thread.sleep(1);
+        }
+    }
+
+    @Test
+    void anOpenScopeOfAPoolTaskDoesNotOutliveItsProcess() {
+        assertEquals("", HangGuard.call(() -> onBothKinds(new Simulation(() -> {
+            ForkJoinPool.commonPool().execute(unchecked(() -> Thread.sleep(2_000)));
+            Thread.sleep(500);
+            ForkJoinPool.commonPool().execute(unchecked(FiberTest::forkUntilCrash));
+        }).with("at 1s crash n1")), () -> 1));
     }
 
     @Test

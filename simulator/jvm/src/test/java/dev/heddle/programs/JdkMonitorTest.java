@@ -70,7 +70,8 @@ class JdkMonitorTest {
                 slow -> new PrintWriter(slow, true, UTF_8)::println,
                 slow -> new PrintStream(slow, true, UTF_8)::println,
                 slow -> writingTo(new BufferedOutputStream(slow)),
-                slow -> writingTo(new DataOutputStream(slow)))) {
+                slow -> writingTo(new DataOutputStream(slow)),
+                slow -> writingTextTo(new DataOutputStream(slow)))) {
             assertEquals(Set.of("returned at 2s"), transcripts(new Simulation(() -> {
                 Program write = writing.apply(new SlowStream());
                 start("holder", write);
@@ -79,6 +80,10 @@ class JdkMonitorTest {
                 noteTime("returned");
             })));
         }
+    }
+
+    private static Program writingTextTo(DataOutputStream stream) {
+        return () -> stream.writeUTF("text");
     }
 
     private static Program writingTo(OutputStream stream) {

@@ -64,6 +64,11 @@ final class Installations {
         return new NodeVersions(current, old == null ? null : of(node, old));
     }
 
+    private static MainMethod mainOf(TargetClassPath classes, String name) {
+        // Only the classpath can suggest a similar name for a class that is missing.
+        return MainMethod.named(classes.load(name.replace('/', '.')).getName(), classes.loader());
+    }
+
     private MainMethod mainOnScenarioClassPath(NodeSpec<?> node, String mainClass) {
         try {
             return Unsimulated.call(() -> MainMethod.named(mainClass, scenario.loader()));
@@ -89,7 +94,7 @@ final class Installations {
         List<Path> classPath = ProgramPaths.of(program);
         TargetClassPath classes = Unsimulated.call(
                 () -> TargetClassPath.ofProgram(scenario.loader(), classPath, program.mainClass(), server));
-        MainMethod main = Unsimulated.call(() -> MainMethod.named(program.mainClass(), classes.loader()));
+        MainMethod main = Unsimulated.call(() -> mainOf(classes, program.mainClass()));
         Plugin plugin = Plugin.of(classes);
         if (plugin.addresses() != Addresses.NONE) {
             scenario.definition().translations

@@ -91,7 +91,11 @@ public final class EditedFlakes {
             for (Thread thread : List.of(start(this::increment), start(this::increment))) {
                 thread.join();
             }
-            assertEquals(2, total);
+            check(total);
+        }
+
+        void check(int count) throws InterruptedException {
+            assertEquals(2, count);
         }
 
         private void increment() {
@@ -141,6 +145,14 @@ public final class EditedFlakes {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /** The lost update of {@link After}, which is now noticed on another thread. */
+    static final class Reported extends After {
+        @Override
+        void check(int count) throws InterruptedException {
+            start(() -> assertEquals(2, count)).join();
         }
     }
 

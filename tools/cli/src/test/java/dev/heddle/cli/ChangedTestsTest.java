@@ -79,6 +79,28 @@ class ChangedTestsTest {
     }
 
     @Test
+    void theBugIsFoundIfItNowShowsInAnotherWay() throws IOException {
+        CliRun run = test(ExitCode.VIOLATION, "--schedule", keep(schedule(RACE, "Reported")).toString());
+
+        assertTrue(run.out().contains("on another thread"), run::toString);
+    }
+
+    @Test
+    void aStaleScheduleIsReportedBesideAKnownFailure() throws IOException {
+        String target = CASES + "After#" + RACE;
+        String kept = keep(schedule(RACE, "After").replace("preempt test/", "preempt other/")).getParent().toString();
+        String accepted = directory.resolve("accepted.txt").toString();
+        String none = Files.createDirectory(directory.resolve("none")).toString();
+        test(ExitCode.OK, target, "--executions", "100", "--regressions", none, "--accept", accepted,
+                "--write-accepted");
+
+        CliRun run = test(ExitCode.INCONCLUSIVE, target, "--executions", "5", "--regressions", kept, "--accept",
+                accepted);
+
+        assertTrue(run.out().contains("has a stale schedule"), run::toString);
+    }
+
+    @Test
     void aPreemptionThatNamesOnlyALineIsFoundToo() throws IOException {
         Path file = keep(schedule(RACE, "After").replaceAll(" in EditedFlakes.*", ""));
 

@@ -389,7 +389,8 @@ class InitCommandTest {
         write("notes.http", "POST http://localhost:8080/notes");
 
         assertHas(heddle(ExitCode.OK, "init"), "found the main class Notes", "1 of 1 request");
-        assertHas(heddle(ExitCode.USAGE, "init", "Job"), "Job has an instance main method, but has no constructor");
+        assertHas(heddle(ExitCode.USAGE, "init", "Job"),
+                "Job has an instance main method, but has no non-private constructor");
     }
 
     @Test

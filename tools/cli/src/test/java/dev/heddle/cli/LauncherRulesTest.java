@@ -59,7 +59,7 @@ class LauncherRulesTest {
     @CsvSource(delimiter = '|', textBlock = """
             A   | A has no method void main | class A { private static void main(String[] a) {} }
             A   | but is abstract           | abstract class A { void main() {} }
-            A   | but has no constructor    | class A { private A() {} void main() {} }
+            A   | but has no non-private    | class A { private A() {} void main() {} }
             A$B | but is an inner class     | class A { class B { void main() {} } }
             B   | cannot find class         | class A {}
             """)

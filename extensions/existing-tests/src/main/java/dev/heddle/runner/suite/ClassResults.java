@@ -117,6 +117,12 @@ final class ClassResults {
                 options.accepted(className, TestCheck.named(check)));
     }
 
+    /** Returns true if a check has failed in an execution, and the user has not accepted that. */
+    boolean isOpen(TestCheck check, SuiteExecution execution) {
+        return execution.failed(check.name())
+                && !options.accepted(className, check).test(signatures.of(execution, check.name()).toString());
+    }
+
     /** Returns the tallies of a test's invocations. */
     Stream<TestTally> talliesOf(String test) {
         return tallies.keySet().stream().filter(name -> TestSelection.isOf(name, test)).map(tallies::get);

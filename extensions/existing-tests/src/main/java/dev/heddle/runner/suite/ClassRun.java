@@ -2,6 +2,7 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.MissingOption;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.verdict.Status;
@@ -44,7 +45,7 @@ final class ClassRun {
         this.stopped = stopped;
         search = new ClassSearch(selection, files.options(), files.listener()::note, stopped);
         verdicts = new ClassVerdicts(selection, files, stopped);
-        repetition = new ClassSearch(selection, files.options(), _ -> {}, stopped);
+        repetition = new ClassSearch(selection, files.options().withoutRewrites(), _ -> {}, stopped);
         repeatedVerdicts = new ClassVerdicts(selection, files, stopped);
         // A class may be judged several times, and each run without Heddle starts a JVM.
         Map<TestSelection, Map<String, NormalRun.Result>> cache = new HashMap<>();
@@ -130,8 +131,8 @@ final class ClassRun {
         List<String> details = unloadable ? List.of() : Stream.concat(
                 Stream.of("this is a bug in Heddle; please report it with the following output:"),
                 new UncontrolledBehavior("", "", cause).stack().stream()).toList();
+        String reason = cause instanceof UsageException ? cause.getMessage() : cause + MissingOption.hint(cause);
         return new TestVerdict(selection.className(), TestProgress.FIXTURE, Status.FAILED,
-                TestVerdict.Executions.NONE,
-                "cannot be run: " + (cause instanceof UsageException ? cause.getMessage() : cause), details, null);
+                TestVerdict.Executions.NONE, "cannot be run: " + reason, details, null);
     }
 }

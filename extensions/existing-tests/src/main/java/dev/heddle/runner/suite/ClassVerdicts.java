@@ -271,8 +271,9 @@ final class ClassVerdicts {
         Optional<TestTally.Gap> gap = tally.gap.filter(any -> !isWaived);
         if (tally.failing != null) {
             TestVerdict failure = failure(test, tally);
-            // A known failure must not hide that the test's search has ended early.
-            if (failure.isFailure() || !tally.isListed() || (tally.rejection == null && gap.isEmpty())) {
+            // A known failure must not hide that the test's search has ended early, or that a schedule is stale.
+            boolean isComplete = tally.rejection == null && gap.isEmpty() && tally.uncheckedSchedule.isEmpty();
+            if (failure.isFailure() || !tally.isListed() || isComplete) {
                 return failure;
             }
         }
@@ -284,6 +285,10 @@ final class ClassVerdicts {
             return of(test, Status.INCONCLUSIVE, tally, gap.get().message(),
                     List.of(gap.get().advice() + ", or waive " + ObligationType.INTERLEAVED.nameFor(name(test))));
         }
+        if (tally.uncheckedSchedule.isPresent()) {
+            TestTally.Gap unchecked = tally.uncheckedSchedule.get();
+            return of(test, Status.INCONCLUSIVE, tally, unchecked.message(), List.of(unchecked.advice()));
+        }
         if (tally.passing != null && !tally.otherVersions.isEmpty()) {
             return of(test, Status.PASSED, tally, "", List.copyOf(tally.otherVersions));
         }
@@ -291,10 +296,6 @@ final class ClassVerdicts {
         if (tally.passing != null && known.hasSchedule(name(test)) && !stopped.getAsBoolean()) {
             return of(test, Status.FIXED, tally, "now passes in its saved schedule; remove it from " + known.file(),
                     List.of());
-        }
-        if (tally.uncheckedSchedule.isPresent()) {
-            TestTally.Gap unchecked = tally.uncheckedSchedule.get();
-            return of(test, Status.INCONCLUSIVE, tally, unchecked.message(), List.of(unchecked.advice()));
         }
         UncontrolledBehavior denial = tally.passing == null ? null : tally.passing.progress().denial(test);
         return of(test, tally.passing == null ? Status.SKIPPED : Status.PASSED, tally, "",

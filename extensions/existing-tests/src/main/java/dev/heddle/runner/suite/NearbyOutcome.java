@@ -25,12 +25,22 @@ import java.util.concurrent.atomic.AtomicReference;
 record NearbyOutcome(Optional<Interleaving> suspect, Optional<Divergence> lost, Optional<Variant> rewritten) {
     static final NearbyOutcome NONE = new NearbyOutcome(Optional.empty(), Optional.empty(), Optional.empty());
 
+    /** The judge of the executions near a schedule. */
+    interface Judge {
+        /**
+         * Returns true if an execution has a failure or a question that the user has not accepted.
+         *
+         * @param resemblesRecord true if it has violated the schedule's own invariant
+         */
+        boolean hasOpenProblem(SuiteExecution execution, boolean resemblesRecord);
+    }
+
     /** Searches near a schedule. One that records no violation is only followed. */
-    static NearbyOutcome search(TestExecutor executor, Schedule saved, TestCheck check, boolean rewrites) {
+    static NearbyOutcome search(TestExecutor executor, Schedule saved, TestCheck check, Judge judge, boolean rewrites) {
         AtomicReference<NearbySearch> started = new AtomicReference<>();
-        Optional<NearbyOutcome> finished = executor.withReplayer(saved, check.name(), replayer -> {
-            // The suspect's tally decides whether its failure is accepted.
-            NearbySearch search = new NearbySearch(replayer.checker(), saved, Outcome.Passed.class::isInstance);
+        Optional<NearbyOutcome> finished = executor.withReplayer(saved, check.name(), (replayer, last) -> {
+            NearbySearch search = new NearbySearch(replayer.checker(), saved,
+                    outcome -> !judge.hasOpenProblem(last.get(), outcome instanceof Outcome.Violated));
             started.set(search);
             return run(replayer, search, saved, rewrites);
         });
@@ -52,11 +62,7 @@ record NearbyOutcome(Optional<Interleaving> suspect, Optional<Divergence> lost, 
             Divergence lost = new Divergence(unknown.event(), line, "the test has no such JVM", List.of());
             return Optional.of(new NearbyOutcome(Optional.empty(), Optional.of(lost), Optional.empty()));
         }
-        if (asWritten instanceof Outcome.Violated) {
-            // The thread problem is on another line now, and the replay as written has shown it.
-            return Optional.of(NONE);
-        }
-        if (!(asWritten instanceof Outcome.Passed || asWritten instanceof Outcome.Diverged)) {
+        if (asWritten instanceof Outcome.Unsupported || asWritten instanceof Outcome.Faulty) {
             return Optional.empty();
         }
         boolean varies = !saved.header().violation().isEmpty();
@@ -65,7 +71,7 @@ record NearbyOutcome(Optional<Interleaving> suspect, Optional<Divergence> lost, 
         if (best.conclusion() == Conclusion.UNSUPPORTED) {
             return Optional.empty();
         }
-        boolean hasFailed = best.outcome() instanceof Outcome.Violated;
+        boolean hasFailed = best.conclusion().compareTo(Conclusion.QUESTION) >= 0;
         Optional<Divergence> lost = best.lost();
         boolean isFollowed = varies || result.followed().filter(NearbyExecution::isEventForEvent).isPresent();
         if (!isFollowed && asWritten instanceof Outcome.Diverged(Divergence first)) {
@@ -74,7 +80,13 @@ record NearbyOutcome(Optional<Interleaving> suspect, Optional<Divergence> lost, 
         return Optional.of(new NearbyOutcome(
                 hasFailed ? Optional.of(interleaving(best.executed(), saved)) : Optional.empty(),
                 hasFailed ? Optional.empty() : lost,
-                rewrites ? new MinimalRewrite(replayer, saved).after(result) : Optional.empty()));
+                rewrites ? rewrite(replayer, saved, result) : Optional.empty()));
+    }
+
+    /** Returns empty in place of a variant without deviations, which shows only that the test always fails now. */
+    private static Optional<Variant> rewrite(Replayer replayer, Schedule saved, NearbySearch.Result result) {
+        return new MinimalRewrite(replayer, saved).after(result)
+                .filter(variant -> variant.events().size() >= saved.events().size());
     }
 
     private static Interleaving interleaving(Variant variant, Schedule saved) {

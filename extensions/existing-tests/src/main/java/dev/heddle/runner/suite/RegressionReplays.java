@@ -83,8 +83,11 @@ final class RegressionReplays {
 
     /** Searches near a schedule, and updates its file if that was asked for. Returns true if it finds a problem. */
     private boolean searchNear(Schedule kept, Optional<ScheduleFile> file, TestCheck check) {
-        NearbyOutcome nearby = NearbyOutcome.search(executor, kept, check, options.rewrites() && file.isPresent());
-        boolean hasProblem = nearby.suspect().isPresent() && addNearby(nearby.suspect().get(), check);
+        NearbyOutcome nearby = NearbyOutcome.search(executor, kept, check,
+                (execution, resembles) -> hasOpenProblem(check.test(), execution, resembles),
+                options.rewrites() && file.isPresent());
+        Optional<Confirmation> confirmation = nearby.suspect().map(suspect -> addNearby(suspect, check));
+        boolean hasProblem = confirmation.filter(Confirmation::showsProblem).isPresent();
         if (file.isEmpty() || executor.isStopped()) {
             return hasProblem;
         }
@@ -94,28 +97,67 @@ final class RegressionReplays {
             markUnchecked(check.test(), saved, "has a stale schedule",
                     "'" + lost.expected() + "' can no longer happen (" + saved.location(lost.event())
                             + "); correct that line, or save the failure again on code that has the bug");
-        } else if (nearby.suspect().isPresent() && !hasProblem) {
+        } else if (confirmation.isPresent() && !hasProblem) {
             markUnchecked(check.test(), saved, "has a schedule that could not be checked",
-                    "an execution near " + saved.name() + " failed or hung, but not when it was replayed; look for"
-                            + " state that outlives an execution");
+                    "an execution near " + saved.name() + confirmation.get().obstacle);
+        } else if (confirmation.filter(Confirmation.OTHER_PROBLEM::equals).isPresent()) {
+            return true;
         } else if (nearby.rewritten().isPresent()) {
             notes.accept(new ScheduleRewrite(saved, nearby.rewritten().get()).apply());
-        } else if (hasProblem && !options.rewrites()) {
+        } else if (hasProblem && !options.rewrites() && !nearby.suspect().get().equals(Interleaving.of(kept))) {
             notes.accept(saved.name() + " shows no failure as written, but an execution near it does; --rewrite, or"
                     + " -Dheddle.rewrite=true in a build, updates the file");
         }
         return hasProblem;
     }
 
-    /** Replays an execution of the search near a schedule, and records its problems. Returns false if it has none. */
-    private boolean addNearby(Interleaving suspect, TestCheck check) {
+    /** A thread that waits may be an idle worker, unless the schedule's invariant has ruled that out. */
+    private boolean hasOpenProblem(String test, SuiteExecution execution, boolean countsWaits) {
+        return results.isOpen(TestCheck.named(test), execution) || execution.progress().threadProblems().stream()
+                .filter(problem -> problem.test().equals(test) && (countsWaits || !mayBeIdle(problem)))
+                .anyMatch(problem -> results.isOpen(problem.check(), execution));
+    }
+
+    private static boolean mayBeIdle(ThreadProblem problem) {
+        return problem.symptom().type() == ThreadProblem.Type.BLOCKED;
+    }
+
+    /** The result of replaying an execution of the search near a schedule. */
+    private enum Confirmation {
+        /** A problem that a rewritten schedule would show as written. */
+        PROBLEM(""),
+        /** A problem that needs a long delay, or another execution to be recognized. */
+        OTHER_PROBLEM(""),
+        BLOCKED(" blocked on a JDK lock that Heddle does not simulate; guard the shared object with a separate lock"),
+        NOTHING(" failed or hung, but this test did not in a replay; look at the tests before it, and for state that"
+                + " outlives an execution");
+
+        /** The end of a sentence about an execution that shows no problem. */
+        final String obstacle;
+
+        Confirmation(String obstacle) {
+            this.obstacle = obstacle;
+        }
+
+        boolean showsProblem() {
+            return obstacle.isEmpty();
+        }
+    }
+
+    /** Replays an execution of the search near a schedule, and records its problems. */
+    private Confirmation addNearby(Interleaving suspect, TestCheck check) {
         String test = check.test();
         SuiteExecution execution = executor.replay(suspect, check.name());
-        boolean isTroubled = addProblems(check, execution).contains(test);
-        if (execution.tests().contains(test)) {
-            addOther(test, execution);
+        if (execution.isInconclusive(test) && !execution.failed(test)) {
+            return Confirmation.BLOCKED;
         }
-        return isTroubled || execution.failed(test) || execution.uncontrolled(test) != null;
+        boolean isTroubled = addProblems(check, execution).contains(test);
+        boolean isImprobable = execution.tests().contains(test) && addOther(test, execution);
+        if (!isTroubled && !execution.failed(test) && execution.uncontrolled(test) == null) {
+            return Confirmation.NOTHING;
+        }
+        boolean hasMovedWait = check.isAboutWaiting() && !execution.failed(check.name());
+        return isImprobable || hasMovedWait ? Confirmation.OTHER_PROBLEM : Confirmation.PROBLEM;
     }
 
     private void markUnchecked(String test, ScheduleFile saved, String message, String advice) {
@@ -126,13 +168,17 @@ final class RegressionReplays {
         }
     }
 
-    /** Records the result of a test in a schedule that was not saved for it, as a search would judge it. */
-    private void addOther(String test, SuiteExecution execution) {
+    /**
+     * Records the result of a test in a schedule that was not saved for it, as a search would judge it. Returns true if
+     * its failure needs a longer delay than a busy machine gives.
+     */
+    private boolean addOther(String test, SuiteExecution execution) {
         Optional<SuiteExecution> inPractice = results.passInPractice(test, execution, executor);
         tally(test).addKept(test, inPractice.orElse(execution));
         if (inPractice.isPresent()) {
             results.addImprobable(test, execution, 0);
         }
+        return inPractice.isPresent();
     }
 
     /** Records all thread problems of a replay, whichever its schedule names. Returns their tests. */
@@ -140,9 +186,9 @@ final class RegressionReplays {
         Set<String> tests = new HashSet<>();
         for (ThreadProblem problem : execution.progress().threadProblems()) {
             boolean isRecorded = problem.fails(recorded);
-            boolean mayBeIdle = problem.symptom().type() == ThreadProblem.Type.BLOCKED;
             // Only a replay that is about waiting gives the threads enough time to end.
-            if (isRecorded || !mayBeIdle || (recorded.isAboutWaiting() && endsInAnotherSchedule(problem, execution))) {
+            if (isRecorded || !mayBeIdle(problem)
+                    || (recorded.isAboutWaiting() && endsInAnotherSchedule(problem, execution))) {
                 results.warnings().addKept(isRecorded ? recorded : problem.check(), execution);
                 tests.add(problem.test());
             }

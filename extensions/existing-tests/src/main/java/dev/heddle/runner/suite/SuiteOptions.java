@@ -47,6 +47,10 @@ public record SuiteOptions(
         return new SuiteOptions(classes, plan, kept, known, out, replayCommand, Optional.of(lines), rewrites);
     }
 
+    SuiteOptions withoutRewrites() {
+        return new SuiteOptions(classes, plan, kept, known, out, replayCommand, changes, false);
+    }
+
     /** Returns the options derived from the user's settings. */
     public static SuiteOptions of(
             TestClasses classes, SettingValues values, Path out, Function<Path, String> replayCommand) {

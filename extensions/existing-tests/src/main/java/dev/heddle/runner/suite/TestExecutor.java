@@ -53,6 +53,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -228,16 +229,22 @@ final class TestExecutor implements AutoCloseable {
     /**
      * Runs work that replays schedules of one test in a row, so that only each step has a time limit. Returns empty if
      * the work does, or if it hung or was stopped. The classes are then reloaded.
+     *
+     * @param work also gets a view of the results of the replayer's last execution
      */
-    <T> Optional<T> withReplayer(Schedule schedule, String focus, Function<Replayer, Optional<T>> work) {
+    <T> Optional<T> withReplayer(
+            Schedule schedule, String focus, BiFunction<Replayer, Supplier<SuiteExecution>, Optional<T>> work) {
         closeCoordinator();
         Interleaving interleaving = Interleaving.of(schedule);
-        Target target = load().target(load().program(interleaving.selection()), focus);
+        TestProgram program = load().program(interleaving.selection());
+        Target target = load().target(program, focus);
+        Supplier<SuiteExecution> last = () -> new SuiteExecution(
+                interleaving, program.progress(), failures(program), 0, 0, ClassChoicePoints.NONE, null, false);
         Replayer replayer = new Replayer(target, target.invariants(), optionsOf(interleaving));
         Watchdog.Limit ofStep = limitOfStep(TestProgram.patience(interleaving.seed()));
         Optional<T> result = Optional.empty();
         try {
-            result = HangGuard.call(() -> work.apply(replayer),
+            result = HangGuard.call(() -> work.apply(replayer, last),
                     List.of(new Watchdog.Progress(replayer.coordinator()::heartbeat, step -> ofStep, false)),
                     control::stopRequested);
         } catch (UncontrolledException | HookError | CancellationException cutShort) {

@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
  */
 record DeviationList(List<NumberedEvent> events) {
     /** The longest delay that a search gives one step. */
-    static final int STALL_MICROS = (int) TimeUnit.NANOSECONDS.toMicros(SimulatedTime.STALL_NANOS);
+    static final int STALL_MICROS = (int) (SimulatedTime.STALL_NANOS / 1_000);
 
     private record Move(Preempt from, Preempt to) {}
 
@@ -40,7 +39,7 @@ record DeviationList(List<NumberedEvent> events) {
                 .filter(step -> !step.label().startsWith(TaskKind.RESUME_AT.label())).toList();
     }
 
-    /** Returns the first preemption at each location. The others go wherever it goes. */
+    /** Returns the first preemption at each location. Later ones at that location move with it. */
     List<NumberedEvent> leaders() {
         Map<String, NumberedEvent> first = new LinkedHashMap<>();
         for (NumberedEvent event : events) {

@@ -120,7 +120,7 @@ public record MinimalRewrite(Replayer replayer, Schedule saved) {
             return UnknownCommandException
                     .alsoFromHooks(() -> replayer.strict(variant.toSchedule(saved.header()), StepListener.NONE))
                     .outcome() instanceof Outcome.Violated violated
-                    && violated.violation().isRecordedAs(saved.header().violation());
+                    && violated.violation().mayBeRecordedAs(saved.header().violation());
         } catch (UnknownCommandException unknown) {
             return false;
         }

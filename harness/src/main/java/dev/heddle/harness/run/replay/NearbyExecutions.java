@@ -195,7 +195,7 @@ final class NearbyExecutions {
         // The recorded violation fails its schedule even if it is accepted, as it does in an exact replay.
         boolean isOpen = isRecorded || !isAccepted.test(outcome);
         if (outcome instanceof Outcome.Violated violated && isOpen) {
-            return violated.violation().isRecordedAs(saved.header().violation())
+            return violated.violation().mayBeRecordedAs(saved.header().violation())
                     ? Conclusion.RECORDED_VIOLATION
                     : Conclusion.VIOLATION;
         }

@@ -110,7 +110,7 @@ public final class NearbySearch {
         coordinator.world().deviations().observe(steps::add);
         DeviationVariants variants = new DeviationVariants(saved, sites, steps, rng);
         follow(NumberedEvent.allOf(saved), variants::follow);
-        // Only a violation could prove another thread right.
+        // Keep the recorded thread names unless a violation confirms the new ones.
         followed = followed.filter(execution -> variants.hasRecordedOwners(execution.attempted()));
         while (varies && mayGoOn()) {
             runOnce(variants.next(), FollowerStyle.eventForEvent(true));

@@ -54,11 +54,13 @@ public record ThreadSample(
 
     public static ThreadSample of(Thread thread) {
         long id = thread.threadId();
+        long processCpuNanos = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
         return new ThreadSample(
                 activity(thread),
                 WallClock.nanos(),
-                THREADS.getThreadCpuTime(id),
-                ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos(),
+                // The JVM does not measure virtual threads.
+                thread.isVirtual() ? processCpuNanos : THREADS.getThreadCpuTime(id),
+                processCpuNanos,
                 ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount(),
                 heap(id));
     }
@@ -73,7 +75,8 @@ public record ThreadSample(
     private static Activity activity(Thread thread) {
         ThreadInfo info = THREADS.getThreadInfo(thread.threadId(), STACK_DEPTH);
         if (info == null) {
-            return Activity.RUNNING;
+            // The thread has ended, or is virtual.
+            return thread.getState() == Thread.State.BLOCKED ? Activity.WAITING : Activity.RUNNING;
         }
         StackTraceElement[] stack = info.getStackTrace();
         if (info.isSuspended() || EXCUSED.contains(ExecutionThreads.runningOn(thread).threadId())) {

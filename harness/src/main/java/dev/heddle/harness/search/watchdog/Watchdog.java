@@ -203,7 +203,7 @@ public final class Watchdog {
     private UncontrolledBehavior blockedOnRealLock() {
         return new UncontrolledBehavior(
                 "a thread is blocked on an unsimulated JDK lock held by a waiting thread",
-                "guard the shared object, such as a PrintWriter or a Vector, with a separate lock",
+                "guard the shared object, such as a Vector or a Hashtable, with a separate lock",
                 new UncontrolledBehavior.HangingThread(thread));
     }
 

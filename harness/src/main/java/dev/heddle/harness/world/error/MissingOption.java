@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The fix for an error that a JVM option prevents. The application runs in Heddle's JVM, which needs the option. */
+/** The advice for errors that a missing JVM option causes. The application runs in Heddle's JVM. */
 public final class MissingOption {
     private static final String PREVIEW = "--enable-preview";
     /** Matches the JVM's and the reflection API's messages about a package that a module keeps to itself. */

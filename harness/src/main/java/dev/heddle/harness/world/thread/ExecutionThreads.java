@@ -29,7 +29,7 @@ public final class ExecutionThreads {
     /** The turns of the executions that are running in this JVM, by the id of the thread on which each has started. */
     private static final Map<Long, Turns> TURNS = new ConcurrentHashMap<>();
 
-    /** Threads that run no application code, ready to continue the loop. The first thread is always the last. */
+    /** Threads that run no application code, ready to continue the loop. The caller of {@link #run} is last. */
     private final Deque<Waiter> idle = new ArrayDeque<>();
     private Fiber.Factory fibers = thread -> null;
     private Turns turns;
@@ -310,8 +310,10 @@ public final class ExecutionThreads {
 
     /** Returns the thread that ends the execution after an error, or null if the threads cannot be ended. */
     private @Nullable Waiter recoverFrom(Error error) {
+        // After a second error, a new thread would hardly fare better.
+        boolean mayStartThread = thrown == null && !over;
         fail(error);
-        return over ? idle.poll() : takeSuccessor();
+        return mayStartThread ? takeSuccessor() : idle.poll();
     }
 
     private static Waiter self() {

@@ -24,7 +24,7 @@ final class Turns {
     private final Function<Error, @Nullable Waiter> onError;
     private final ThreadGroup group;
     /** The live fibers by thread id. A thread as the key would get an identity hash, or run the application's code. */
-    private final Map<Long, Strand> strands = new HashMap<>();
+    private final Map<Long, LiveFiber> fibers = new HashMap<>();
     private final Deque<Host> spareHosts = new ArrayDeque<>();
     /** The hosts and the other threads that the operating system has started. */
     private final List<Thread> started = new ArrayList<>();
@@ -33,15 +33,15 @@ final class Turns {
     private volatile Thread working;
     private volatile boolean isClosed;
 
-    /** A fiber and its place. */
-    private static final class Strand {
+    /** A fiber, its thread and its current host. */
+    private static final class LiveFiber {
         final Thread thread;
         final Fiber fiber;
         /** The host that the fiber runs on or blocks, or null while it is suspended. */
         @Nullable
         Host host;
 
-        Strand(Thread thread, Fiber fiber) {
+        LiveFiber(Thread thread, Fiber fiber) {
             this.thread = thread;
             this.fiber = fiber;
         }
@@ -50,7 +50,7 @@ final class Turns {
     /**
      * Gives the first turn to the calling thread.
      *
-     * @param onError receives the error with which a host has lost the turn, and returns the thread that goes on
+     * @param onError receives the error with which a thread has lost its turn, and returns the thread that goes on
      */
     Turns(Fiber.Factory factory, Function<Error, @Nullable Waiter> onError) {
         this.factory = factory;
@@ -72,7 +72,7 @@ final class Turns {
 
     /** Returns the fiber's thread if the given thread is a host that runs one, or else the given thread. */
     static Thread runningOn(Thread thread) {
-        return thread instanceof Host host ? host.guest : thread;
+        return thread instanceof Host host ? host.mounted : thread;
     }
 
     /** Returns true if any thread has become a fiber. */
@@ -89,7 +89,7 @@ final class Turns {
 
     /** Gives the turn to another thread, and returns at the next turn of the calling thread. */
     void switchTo(Waiter other, Waiter own) {
-        Strand self = strands.get(own.thread().threadId());
+        LiveFiber self = fibers.get(own.thread().threadId());
         if (self != null && self.host != null && !own.mustBlock()) {
             self.host.successor = other;
             if (self.fiber.suspend()) {
@@ -102,7 +102,7 @@ final class Turns {
 
     /** Gives the turn to another thread, because the calling thread is ending. */
     void leaveTo(Waiter other) {
-        Strand self = strands.get(Thread.currentThread().threadId());
+        LiveFiber self = fibers.get(Thread.currentThread().threadId());
         if (self != null && self.host != null) {
             self.host.successor = other;
         } else {
@@ -131,9 +131,9 @@ final class Turns {
 
     /** Gives the turn to a thread that cannot run on the calling one. */
     private void passOn(Waiter other) {
-        Strand strand = strandOf(other);
-        if (strand == null || strand.host != null) {
-            wake(other, strand);
+        LiveFiber live = fiberOf(other);
+        if (live == null || live.host != null) {
+            wake(other, live);
             return;
         }
         Host host = spareHosts.poll();
@@ -143,14 +143,14 @@ final class Turns {
             host.start();
         }
         giveTurn(host, host);
-        host.assigned = strand;
+        host.assigned = live;
         LockSupport.unpark(host);
     }
 
     /** Returns the fiber of a thread, or null if it is none. A new thread becomes a fiber if it can. */
-    private @Nullable Strand strandOf(Waiter waiter) {
+    private @Nullable LiveFiber fiberOf(Waiter waiter) {
         Thread thread = waiter.thread();
-        Strand known = strands.get(thread.threadId());
+        LiveFiber known = fibers.get(thread.threadId());
         if (known != null || !waiter.isNew()) {
             return known;
         }
@@ -159,22 +159,33 @@ final class Turns {
         if (fiber == null) {
             return null;
         }
-        Strand strand = new Strand(thread, fiber);
-        strands.put(thread.threadId(), strand);
+        LiveFiber live = new LiveFiber(thread, fiber);
+        fibers.put(thread.threadId(), live);
         hasFibers = true;
-        return strand;
+        return live;
     }
 
     /** Gives the turn to a thread that is blocked in the operating system, or has to be started there. */
-    private void wake(Waiter other, @Nullable Strand strand) {
+    private void wake(Waiter other, @Nullable LiveFiber live) {
         Thread thread = other.thread();
-        Thread host = strand == null || strand.host == null ? thread : strand.host;
-        if (strand == null && other.isNew()) {
-            started.add(thread);
-            giveTurn(thread, host);
-            other.start();
+        Thread host = live == null || live.host == null ? thread : live.host;
+        if (live == null && other.isNew()) {
+            start(other);
         } else {
             other.unblock(() -> giveTurn(thread, host));
+        }
+    }
+
+    private void start(Waiter other) {
+        started.add(other.thread());
+        giveTurn(other.thread(), other.thread());
+        try {
+            other.start();
+        } catch (OutOfMemoryError refused) {
+            Waiter next = onError.apply(refused);
+            if (next != null) {
+                passOn(next);
+            }
         }
     }
 
@@ -215,9 +226,9 @@ final class Turns {
     /** A thread that runs one fiber after another, for as long as they pass the turn among themselves. */
     private final class Host extends Thread {
         /** The fiber with which this host begins its next turn, or null. */
-        volatile @Nullable Strand assigned;
+        volatile @Nullable LiveFiber assigned;
         /** The thread of the fiber on this host, or else this host. */
-        volatile Thread guest = this;
+        volatile Thread mounted = this;
         /** The thread to which the fiber on this host passes the turn as it leaves, or null. */
         @Nullable
         Waiter successor;
@@ -230,7 +241,7 @@ final class Turns {
         @Override
         public void run() {
             while (!isClosed) {
-                Strand first = assigned;
+                LiveFiber first = assigned;
                 if (first == null) {
                     LockSupport.park();
                 } else {
@@ -240,35 +251,35 @@ final class Turns {
             }
         }
 
-        private void runFrom(Strand first) {
+        private void runFrom(LiveFiber first) {
             Waiter next = runFiber(first);
             while (next != null) {
-                Strand strand = strandOf(next);
-                if (strand == null || strand.host != null) {
+                LiveFiber live = fiberOf(next);
+                if (live == null || live.host != null) {
                     spareHosts.push(this);
-                    wake(next, strand);
+                    wake(next, live);
                     return;
                 }
-                next = runFiber(strand);
+                next = runFiber(live);
             }
         }
 
         /** Runs a fiber until it leaves this host, and returns the thread whose turn is next. */
-        private @Nullable Waiter runFiber(Strand strand) {
+        private @Nullable Waiter runFiber(LiveFiber live) {
             successor = null;
-            strand.host = this;
-            guest = strand.thread;
-            running = strand.thread;
+            live.host = this;
+            mounted = live.thread;
+            running = live.thread;
             try {
-                boolean hasEnded = strand.fiber.resume();
+                boolean hasEnded = live.fiber.resume();
                 if (hasEnded) {
-                    strands.remove(strand.thread.threadId());
+                    fibers.remove(live.thread.threadId());
                 }
             } catch (RuntimeException | Error e) {
                 return onError.apply(new InternalError("cannot run a simulated thread", e));
             } finally {
-                strand.host = null;
-                guest = this;
+                live.host = null;
+                mounted = this;
             }
             return successor != null ? successor
                     : onError.apply(new InternalError("a simulated thread has ended without passing on its turn"));

@@ -78,7 +78,7 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, Set<String> accep
         if (recorded().isEmpty()) {
             return result.as(Status.FAILED, "violated " + what);
         }
-        if (violation.isRecordedAs(recorded())) {
+        if (violation.mayBeRecordedAs(recorded())) {
             return result.as(Status.FAILED, "violated as recorded, " + what);
         }
         return result.as(Status.NOT_REPRODUCED,

@@ -66,7 +66,8 @@ public final class WaitCalls {
 
     /** Waits for the monitor of a stream before the call, because the body of a synchronized method is too late. */
     @Intercept.BeforeCall({"java.io.InputStream.read", "java.io.InputStream.skip", "java.io.InputStream.available",
-        "java.io.OutputStream.write"})
+        "java.io.InputStream.transferTo", "java.io.InputStream.mark", "java.io.InputStream.reset",
+        "java.io.OutputStream.write", "java.io.DataOutput.write"})
     public static void beforeTransfer(Object stream) {
         if (stream instanceof BufferedInputStream || stream instanceof BufferedOutputStream
                 || stream instanceof DataOutputStream) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The choice of the threads that run as continuations, and what the JVM cannot tell about such threads. */
+/** The factory of fibers, and the source of their stacks and monitors. */
 public final class Fibers {
     /** The system property that lets the operating system run all threads. */
     public static final String REAL_THREADS = "heddle.realThreads";
@@ -20,9 +20,9 @@ public final class Fibers {
 
     private Fibers() {}
 
-    /** The verdict on this JVM, which is reached when the first thread needs it. */
+    /** The result of the self-test, which is computed on first use. */
     private static final class Support {
-        static final boolean IS_GIVEN = !hasDebugger() && SelfTest.passes();
+        static final boolean IS_AVAILABLE = !hasDebugger() && SelfTest.passes();
 
         /** A debugger knows only the threads that the JVM has started. */
         private static boolean hasDebugger() {
@@ -33,7 +33,7 @@ public final class Fibers {
 
     /** Returns true if threads become fibers. Must be called outside of any simulation. */
     public static boolean areEnabled() {
-        return !Boolean.getBoolean(REAL_THREADS) && Support.IS_GIVEN;
+        return !Boolean.getBoolean(REAL_THREADS) && Support.IS_AVAILABLE;
     }
 
     /**

@@ -16,16 +16,19 @@ final class SelfTest {
 
     /** Returns true if fibers work. The trial has a thread of its own, because a host must hold no monitor. */
     static boolean passes() {
-        FutureTask<Boolean> trial = new FutureTask<>(() -> new SelfTest().run());
+        FutureTask<Void> trial = new FutureTask<>(() -> new SelfTest().run(), null);
         Thread.ofPlatform().name("heddle-self-test").daemon().inheritInheritableThreadLocals(false).start(trial);
         boolean interrupted = false;
         try {
             while (true) {
                 try {
-                    return trial.get();
+                    trial.get();
+                    return true;
                 } catch (InterruptedException e) {
                     interrupted = true;
                 } catch (ExecutionException unsupported) {
+                    System.err.println("heddle: searches with many threads are slower on this JVM, because its"
+                            + " continuations fail a self-test (" + unsupported.getCause() + "); use JDK 25");
                     return false;
                 }
             }
@@ -36,17 +39,22 @@ final class SelfTest {
         }
     }
 
-    private boolean run() {
+    private void run() {
         Thread host = Thread.currentThread();
         boolean endsEarly = fiber.resume();
-        if (endsEarly || Thread.currentThread() != host || Thread.holdsLock(monitor)) {
-            return false;
-        }
-        boolean showsStack = Stream.of(fiber.continuation().stackTrace())
-                .anyMatch(frame -> frame.getMethodName().equals("suspendWithMonitor"));
-        boolean showsMonitor = fiber.continuation().monitors().equals(List.of(monitor));
+        require(!endsEarly, "a fiber with a monitor can leave its host");
+        require(Thread.currentThread() == host && !Thread.holdsLock(monitor), "the host keeps its identity");
+        require(Stream.of(fiber.continuation().stackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals("suspendWithMonitor")), "a fiber shows its stack");
+        require(fiber.continuation().monitors().equals(List.of(monitor)), "a fiber shows its monitors");
         boolean ends = fiber.resume();
-        return showsStack && showsMonitor && ends && hasKeptIdentity;
+        require(ends && hasKeptIdentity, "a fiber keeps its identity");
+    }
+
+    private static void require(boolean holds, String expectation) {
+        if (!holds) {
+            throw new IllegalStateException("expected that " + expectation);
+        }
     }
 
     private void suspendWithMonitor() {

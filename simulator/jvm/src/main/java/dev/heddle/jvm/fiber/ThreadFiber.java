@@ -79,6 +79,10 @@ final class ThreadFiber implements Fiber {
 
     @Override
     public boolean suspend() {
-        return !isTooDeep && Continuation.yieldRunning();
+        try {
+            return !isTooDeep && Continuation.yieldRunning();
+        } catch (StackOverflowError | OutOfMemoryError tooLargeToMove) {
+            return false;
+        }
     }
 }

@@ -28,8 +28,7 @@ public final class ClassKeys {
     private static final long MAP_OF_SLOTS = Memory.offset(Map.of(1, 1, 2, 2).getClass(), "table");
     private static final long HASH_MAP_SIZE = Memory.offset(HashMap.class, "size");
     private static final long WEAK_MAP_SIZE = Memory.offset(WeakHashMap.class, "size");
-    private static final long CONCURRENT_MAP_SIZE = Memory.offset(ConcurrentHashMap.class, "baseCount");
-    private static final long CONCURRENT_MAP_MORE_SIZES = Memory.offset(ConcurrentHashMap.class, "counterCells");
+    private static final long CONCURRENT_MAP_SLOTS = Memory.offset(ConcurrentHashMap.class, "table");
 
     private ClassKeys() {}
 
@@ -54,8 +53,8 @@ public final class ClassKeys {
             return Memory.UNSAFE.getInt(table, WEAK_MAP_SIZE) == 0;
         }
         if (table instanceof ConcurrentHashMap) {
-            return Memory.UNSAFE.getLong(table, CONCURRENT_MAP_SIZE) == 0
-                    && Memory.UNSAFE.getReference(table, CONCURRENT_MAP_MORE_SIZES) == null;
+            // Its size is still 0 while another thread inserts the first key.
+            return Memory.UNSAFE.getReference(table, CONCURRENT_MAP_SLOTS) == null;
         }
         if (table instanceof IdentityHashMap<?, ?> map) {
             // An instance of a subclass never counts as empty, because copy() could not clone it.

@@ -1,5 +1,7 @@
 package dev.heddle.jvm.pool;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import dev.heddle.jvm.process.SimulatedMachine;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.thread.SimulatedThread;
@@ -26,6 +28,8 @@ public final class CommonPool extends ForkJoinPool {
     private final WaitingThreads awaitingQuiescence = new WaitingThreads();
     /** The factory that the system properties name, or null. */
     private final ForkJoinWorkerThreadFactory configuredFactory;
+    /** The number of plain tasks that wait for quiescence. Like the JDK, this pool counts them as inactive. */
+    private int waitingTasks;
 
     private CommonPool(SimulatedProcess process, ForkJoinWorkerThreadFactory configuredFactory) {
         super(PARALLELISM, pool -> newThread(pool, process, configuredFactory),
@@ -104,41 +108,57 @@ public final class CommonPool extends ForkJoinPool {
 
     @Override
     public boolean awaitQuiescence(long timeout, TimeUnit unit) {
-        if (SimulatedThread.current() == null) {
-            return isQuiescent();
-        }
-        long startNanos = process.clockNanos();
-        long nanos = unit.toNanos(timeout);
-        // The JDK's method ignores interrupts.
+        long endNanos = endOf(timeout, unit);
         boolean interrupted = Thread.interrupted();
         try {
-            while (plainTasksOfOthers() > 0 && process.clockNanos() - startNanos < nanos) {
-                awaitingQuiescence.await(() -> plainTasksOfOthers() == 0, nanos - (process.clockNanos() - startNanos));
-                interrupted |= Thread.interrupted();
+            while (!awaitPlainTasks(endNanos) && Thread.interrupted()) {
+                interrupted = true;
             }
+            return plainTasksOfOthers() == 0 && super.awaitQuiescence(endNanos - process.clockNanos(), NANOSECONDS);
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
         }
-        long leftNanos = nanos - (process.clockNanos() - startNanos);
-        return plainTasksOfOthers() == 0 && super.awaitQuiescence(leftNanos, TimeUnit.NANOSECONDS);
-    }
-
-    /** Returns the number of plain tasks that have not ended, except for the caller's own. */
-    private int plainTasksOfOthers() {
-        SimulatedThread caller = SimulatedThread.current();
-        return plain.jobCount() - (caller != null && caller.pool() == plain ? 1 : 0);
     }
 
     /** Waits for quiescence, because the common pool never terminates. */
     @Override
     public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-        awaitQuiescence(timeout, unit);
+        long endNanos = endOf(timeout, unit);
+        if (awaitPlainTasks(endNanos)) {
+            super.awaitQuiescence(endNanos - process.clockNanos(), NANOSECONDS);
+        }
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
         return false;
+    }
+
+    private long endOf(long timeout, TimeUnit unit) {
+        return process.clockNanos() + Math.min(unit.toNanos(timeout), Long.MAX_VALUE / 2);
+    }
+
+    /** Waits until no other plain task is active. Returns false after the deadline or an interrupt. */
+    private boolean awaitPlainTasks(long endNanos) {
+        SimulatedThread caller = SimulatedThread.current();
+        if (caller == null) {
+            return plainTasksOfOthers() == 0;
+        }
+        int own = caller.pool() == plain ? 1 : 0;
+        waitingTasks += own;
+        awaitingQuiescence.signal();
+        try {
+            return awaitingQuiescence.await(() -> plain.jobCount() == waitingTasks, endNanos - process.clockNanos());
+        } finally {
+            waitingTasks -= own;
+        }
+    }
+
+    /** Returns the number of plain tasks that have not ended, except for the caller's and those that wait here. */
+    private int plainTasksOfOthers() {
+        SimulatedThread caller = SimulatedThread.current();
+        return plain.jobCount() - waitingTasks - (caller != null && caller.pool() == plain ? 1 : 0);
     }
 
     @Override

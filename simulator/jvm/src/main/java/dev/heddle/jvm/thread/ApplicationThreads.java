@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The threads that the application has started in one process. Unlike {@link Workers}, each has its own object. */
+/** The threads that the application has started in one process. Unlike workers, each has its own {@link Thread}. */
 public final class ApplicationThreads {
 
     private final AbstractProcess process;

@@ -12,6 +12,7 @@ final class RealThread implements Waiter {
     private static final Memory UNSAFE = Memory.UNSAFE;
     private static final long LOCALS_OFFSET = Memory.offset(Thread.class, "threadLocals");
     private static final long INHERITABLE_OFFSET = Memory.offset(Thread.class, "inheritableThreadLocals");
+    private static final long SCOPES_OFFSET = Memory.offset(Thread.class, "headStackableScopes");
     private static final long INTERRUPTED_OFFSET = Memory.offset(Thread.class, "interrupted");
     private static final long OWNER_OFFSET = Memory.offset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
     /**
@@ -24,6 +25,8 @@ final class RealThread implements Waiter {
     /** The thread-local variables that are swapped out: the simulated thread's, or else the engine's. */
     private Object locals;
     private Object inheritable;
+    /** The open scopes that are swapped out. A thread that ends would wait for the subtasks of a crashed worker. */
+    private Object scopes;
     private SimulatedThread outerMounted;
     private SimulatedThread outerRunning;
     private boolean lenderInterrupted;
@@ -104,6 +107,7 @@ final class RealThread implements Waiter {
     private void swapLocals() {
         locals = swap(LOCALS_OFFSET, locals);
         inheritable = swap(INHERITABLE_OFFSET, inheritable);
+        scopes = swap(SCOPES_OFFSET, scopes);
     }
 
     private Object swap(long field, Object value) {

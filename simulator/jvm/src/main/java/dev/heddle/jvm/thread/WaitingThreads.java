@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** The simulated threads waiting on a socket or a selector. */
+/** The simulated threads that wait for a condition, such as data in a socket. */
 public final class WaitingThreads implements WaitQueue {
 
     private final List<SimulatedThread> threads = new ArrayList<>();

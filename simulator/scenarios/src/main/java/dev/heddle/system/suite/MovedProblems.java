@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The recognition of a schedule's thread problem after an edit has moved its lines or renamed its field.
@@ -51,6 +52,8 @@ final class MovedProblems {
     /** Returns a symptom's id without its line numbers, and a race's without the name of its field. */
     private static String stablePart(String id) {
         boolean isRace = id.startsWith(ThreadProblem.Type.RACED.id());
-        return Violation.withoutLines(isRace ? id.replaceFirst("\\.[^.:]+$", "") : id);
+        String withoutLines = Violation.withoutLines(isRace ? id.replaceFirst("\\.[^.:]+$", "") : id);
+        // An extracted method adds a frame in the same file.
+        return Stream.of(withoutLines.split("/")).distinct().collect(Collectors.joining("/"));
     }
 }

@@ -7,6 +7,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.StableText;
+import dev.heddle.harness.world.error.MissingOption;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.List;
 import java.util.Objects;
@@ -62,7 +63,7 @@ public record TestFailure(
         List<Throwable> chain = CauseChain.distinct(thrown);
         Function<Throwable, String> locationOf = link -> locations.apply(link.getStackTrace());
         Throwable top = chain.get(0);
-        return new TestFailure(top.getClass().getSimpleName(), message(top),
+        return new TestFailure(top.getClass().getSimpleName(), message(top) + MissingOption.hint(top),
                 chain.stream().map(locationOf).filter(location -> !location.isEmpty()).findFirst().orElse(""),
                 frames(top.getStackTrace()),
                 chain.stream().skip(1).map(cause -> "caused by "

@@ -53,7 +53,7 @@ public final class FirstScenario {
     private final RequestSearch search;
     private final FoundRequests requests;
     private final boolean scala;
-    /** True for a Scala 3 {@code @main} function, whose name is no good start for the name of a class. */
+    /** True for a Scala 3 {@code @main} function, whose name makes a poor class name. */
     private final boolean isMainFunction;
     private final List<String> findings = new ArrayList<>();
     private final List<String> servers = new ArrayList<>();

@@ -36,7 +36,7 @@ public record MainClass(Path module, String packageName, String simpleName) {
             | (?<![\\w.]) (?:class|interface|enum|record|trait) \\s+ (?<type>\\w+)
             | ^(?:[^\\s{}]+\\h+)* object \\s+ (?<object>\\w+)
             | ^@main \\s+ def \\s+ (?<function>\\w+)
-            | \\b(?<javaMain>void) \\s+ main \\s* \\(
+            | \\b(?<javaMain>void) \\s+ main \\s* \\( (?= \\s* \\) | [^,)]* \\bString\\b [^,)]* [.\\[] )
             | \\b(?<scalaMain>def) \\s+ main \\s* \\( \\s* \\w+ \\s* : \\s* Array
             | \\b(?:extends|with) \\s+ (?<app>App|IOApp|ZIOAppDefault) \\b
             """, Pattern.COMMENTS | Pattern.MULTILINE | Pattern.UNICODE_CHARACTER_CLASS);

@@ -13,6 +13,8 @@ class MainClassTest {
             [B]     | class A { char c = '{'; String s = "//{"; } class B { static public void main(String... x) {} }
             []      | class B { /* static void main(String[] x) {} */ static int main(String[] x) {} }
             [a.B]   | package a; class B { void main() {} }
+            []      | class B { void main(Config c) {} void main(String name) {} void main(int i, String[] x) {} }
+            [B]     | class B { static void main(final String x[]) {} }
             [File]  | class B { static void main() {} }~record C() {}~void main() {}
             []      | class B { static class C { public static void main(String[] x) {} } }
             [a.b.C] | package a~package b~object C {~  object D {}~  def main(x: Array[String]): Unit = {}~}
