@@ -190,19 +190,26 @@ class FiberTest {
         return levels == 0 ? 0 : 1 + descend(levels - 1);
     }
 
-    private static void sleepAt(int depth) throws InterruptedException {
-        if (depth == 0) {
-            Thread.sleep(1_000);
-        } else {
-            sleepAt(depth - 1);
+    /** Fills the stack, and sleeps once a fifth of it is free again. Returns the depth that was reached. */
+    @SuppressWarnings("InfiniteRecursion")
+    private static int sleepNearEndOfStack(int level) throws InterruptedException {
+        int deepest;
+        try {
+            deepest = sleepNearEndOfStack(level + 1);
+        } catch (StackOverflowError full) {
+            return level;
         }
+        if (level == deepest * 4 / 5) {
+            Thread.sleep(1_000);
+        }
+        return deepest;
     }
 
     /** Moving a stack to the heap takes more of the stack, in proportion to its frames. */
     @Test
     void aThreadCanWaitWithADeepStack() {
         assertEquals("awake at 1s", onBothKinds(() -> start("deep", () -> {
-            sleepAt(6_000);
+            sleepNearEndOfStack(0);
             noteTime("awake");
         })));
     }
@@ -214,23 +221,21 @@ class FiberTest {
     }
 
     /** Uses reflection, because {@code StructuredTaskScope} is a preview API. */
-    private static void forkUntilCrash() throws ReflectiveOperationException, InterruptedException {
+    private static void forkAndHalt() throws ReflectiveOperationException {
         Class<?> type = Class.forName("java.util.concurrent.StructuredTaskScope");
         Object scope = type.getMethod("open").invoke(null);
-        while (true) {
-            // The crash finds some subtasks that have not begun.
-            type.getMethod("fork", Runnable.class).invoke(scope, (Runnable) () -> {});
-            Thread.sleep(1);
-        }
+        type.getMethod("fork", Runnable.class).invoke(scope, (Runnable) () -> {});
+        Runtime.getRuntime().halt(1);
     }
 
+    /** The scope's subtask never begins, so any thread that closes the scope waits forever. */
     @Test
-    void anOpenScopeOfAPoolTaskDoesNotOutliveItsProcess() {
-        assertEquals("", HangGuard.call(() -> onBothKinds(new Simulation(() -> {
-            ForkJoinPool.commonPool().execute(unchecked(() -> Thread.sleep(2_000)));
-            Thread.sleep(500);
-            ForkJoinPool.commonPool().execute(unchecked(FiberTest::forkUntilCrash));
-        }).with("at 1s crash n1")), () -> 1));
+    void anOpenScopeOfAPoolTaskDoesNotOutliveItsExecution() {
+        String transcript = HangGuard.call(() -> onBothKinds(() -> {
+            ForkJoinPool.commonPool().execute(unchecked(FiberTest::forkAndHalt));
+            Thread.sleep(1_000);
+        }), () -> 1);
+        assertTrue(transcript.contains("tried to exit the JVM"), transcript);
     }
 
     @Test
