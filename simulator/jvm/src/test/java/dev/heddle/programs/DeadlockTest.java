@@ -12,6 +12,7 @@ import dev.heddle.jvm.pool.Pool;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
+import dev.heddle.jvm.thread.WorkerPool.Style;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
@@ -95,7 +96,7 @@ class DeadlockTest {
                 n1 at DeadlockTest.awaitOwnPool
                 n1 STACK DeadlockTest.awaitOwnPool < \
                 DeadlockTest.lambda$allThreadsOfADispatcherWaitForItsQueue""", report(() -> {
-            Executor pool = new Pool(SimulatedProcess.current(), new Pool.Kind("dispatcher", 1, false));
+            Executor pool = new Pool(SimulatedProcess.current(), new Pool.Kind("dispatcher", 1, Style.FIXED));
             pool.execute(() -> awaitOwnPool(pool));
         }));
     }

@@ -99,9 +99,11 @@ final class FileContent {
     }
 
     private byte[] page(long number) {
-        if (!mapped.contains(number)) {
-            return cached.getOrDefault(number, ZEROS);
-        } else if (memory.matches(number * PAGE_BYTES, ZEROS)) {
+        return mapped.contains(number) ? mappedPage(number) : cached.getOrDefault(number, ZEROS);
+    }
+
+    private byte[] mappedPage(long number) {
+        if (memory.matches(number * PAGE_BYTES, ZEROS)) {
             // Logs and indexes often map megabytes that they have not written yet.
             return ZEROS;
         }
@@ -162,18 +164,21 @@ final class FileContent {
         if (smallestSize < storedSize) {
             stored.tailMap(smallestSize / PAGE_BYTES, false).clear();
         }
-        dirty.addAll(mappedForWriting ? mapped : Set.of());
-        for (long number : dirty) {
-            byte[] page = page(number);
-            if (Arrays.equals(page, ZEROS)) {
-                stored.remove(number);
-            } else {
-                stored.put(number, page);
-            }
+        dirty.forEach(number -> store(number, page(number)));
+        if (mappedForWriting) {
+            mapped.forEach(number -> store(number, mappedPage(number)));
         }
         dirty.clear();
         storedSize = size;
         smallestSize = size;
+    }
+
+    private void store(long number, byte[] page) {
+        if (Arrays.equals(page, ZEROS)) {
+            stored.remove(number);
+        } else {
+            stored.put(number, page);
+        }
     }
 
     /**

@@ -63,7 +63,7 @@ public final class DirectMemory {
     public static void recordView(ByteBuffer buffer) {
         // The JDK views buffers while it loads classes, so this method must not link a lambda.
         SimulatedProcess caller = SimulatedProcess.current();
-        if (caller == null) {
+        if (caller == null || buffer.capacity() == 0) {
             return;
         }
         for (SimulatedProcess process : caller.jvm().processes) {
