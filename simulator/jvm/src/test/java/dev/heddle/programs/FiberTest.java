@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -151,6 +153,30 @@ class FiberTest {
             note(Stream.of(sleeper.getStackTrace()).map(StackTraceElement::getMethodName).toList());
         });
         assertTrue(methods.matches("\\[park, (.*, )?nap, .*run]"), methods);
+    }
+
+    private static void waitForever() throws InterruptedException {
+        Object lock = new Object();
+        synchronized (lock) {
+            while (!Thread.interrupted()) {
+                lock.wait();
+            }
+        }
+    }
+
+    /** A real thread may still be waking its successor when that one reads its stack. */
+    @Test
+    void aStackDoesNotShowHowTheTurnWasPassed() {
+        String tops = onBothKinds(() -> {
+            Set<String> methods = new TreeSet<>();
+            for (int i = 0; i < 200; i++) {
+                Thread other = start("other", i % 2 == 0 ? FiberTest::nap : FiberTest::waitForever);
+                Thread.sleep(1);
+                methods.add(other.getStackTrace()[0].getMethodName());
+            }
+            note(methods);
+        });
+        assertEquals("[park, wait0]", tops);
     }
 
     /** The JDK asks for the carrier of a thread, and queues the task of a pool's own thread with that thread. */

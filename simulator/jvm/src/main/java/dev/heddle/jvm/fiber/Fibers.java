@@ -11,10 +11,6 @@ public final class Fibers {
     /** The system property that lets the operating system run all threads. */
     public static final String REAL_THREADS = "heddle.realThreads";
 
-    /** The innermost frame of a thread that waits in the operating system. */
-    private static final StackTraceElement PARK =
-            new StackTraceElement(null, "java.base", null, "jdk.internal.misc.Unsafe", "park", null, -2);
-
     /** False until the first fiber exists, so that a JDK without working fibers never loads their classes. */
     private static volatile boolean areInUse;
 
@@ -66,11 +62,7 @@ public final class Fibers {
 
     /** Returns the stack of a {@linkplain #isSuspended suspended} fiber. Must be called outside of any simulation. */
     public static StackTraceElement[] stackOf(Thread suspended) {
-        StackTraceElement[] frames = Objects.requireNonNull(fiberOf(suspended)).continuation().stackTrace();
-        StackTraceElement[] parked = new StackTraceElement[frames.length + 1];
-        parked[0] = PARK;
-        System.arraycopy(frames, 0, parked, 1, frames.length);
-        return parked;
+        return Objects.requireNonNull(fiberOf(suspended)).continuation().stackTrace();
     }
 
     /** Returns the objects whose monitors a {@linkplain #isSuspended suspended} fiber holds. */

@@ -3,6 +3,7 @@ package dev.heddle.jvm.lang;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.stack.OriginalStack;
 import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.jvm.thread.Unsimulated;
 import java.lang.StackWalker.StackFrame;
 import java.util.ArrayList;
@@ -28,7 +29,12 @@ public final class StackCalls {
 
     @Intercept.Call(value = "java.lang.Thread.getStackTrace", by = Intercept.Callers.CODE_UNDER_TEST)
     public static StackTraceElement[] stackTrace(Thread thread) {
-        return original(thread.getStackTrace());
+        StackTraceElement[] real = thread.getStackTrace();
+        SimulatedThread other = thread == Thread.currentThread() ? null : SimulatedThread.on(thread);
+        if (other == null || !isWellFormed(real)) {
+            return original(real);
+        }
+        return Unsimulated.call(() -> OriginalStack.ofSuspended(real, other.isInWait()));
     }
 
     private static StackTraceElement[] original(StackTraceElement[] real) {

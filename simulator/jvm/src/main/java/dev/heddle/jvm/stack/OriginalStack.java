@@ -27,6 +27,11 @@ public final class OriginalStack {
     private static final Frame THREAD_RUN = new Frame(
             new StackTraceElement(null, "java.base", null, Thread.class.getName(), "run", "Thread.java", -1),
             Optional.empty());
+    /** The line number of a native method. */
+    private static final int NATIVE_LINE = -2;
+    private static final List<StackTraceElement> IN_PARK = List.of(inJdk("jdk.internal.misc.Unsafe", "park"));
+    private static final List<StackTraceElement> IN_WAIT =
+            List.of(inJdk(Object.class.getName(), "wait0"), inJdk(Object.class.getName(), "wait"));
 
     private final List<Frame> kept = new ArrayList<>();
     /** The number of frames to keep if the next one is Heddle's. The others are JDK code between two of its frames. */
@@ -40,6 +45,25 @@ public final class OriginalStack {
         List<Frame> frames = Stream.of(real).map(element -> new Frame(element, Optional.empty())).toList();
         return new OriginalStack().restore(frames.iterator(), Integer.MAX_VALUE).stream().map(Frame::element)
                 .toArray(StackTraceElement[]::new);
+    }
+
+    /**
+     * Returns the stack of a thread that has passed on its turn. Its innermost frames depend on the kind of thread, and
+     * on whether the operating system has blocked it yet, so they are replaced.
+     *
+     * @param isInWait true if the thread has called {@link Object#wait}
+     */
+    public static StackTraceElement[] ofSuspended(StackTraceElement[] real, boolean isInWait) {
+        List<StackTraceElement> stable = Stream.of(real).dropWhile(frame -> !isOfHeddle(frame.getClassName())).toList();
+        if (stable.isEmpty()) {
+            return of(real);
+        }
+        List<StackTraceElement> innermost = isInWait ? IN_WAIT : IN_PARK;
+        return of(Stream.concat(innermost.stream(), stable.stream()).toArray(StackTraceElement[]::new));
+    }
+
+    private static StackTraceElement inJdk(String className, String method) {
+        return new StackTraceElement(null, "java.base", null, className, method, null, NATIVE_LINE);
     }
 
     /** Returns the frames of the calling thread. Decoding is slow, so those beyond the wanted depth may be missing. */

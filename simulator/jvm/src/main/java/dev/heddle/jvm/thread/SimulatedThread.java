@@ -128,6 +128,11 @@ public final class SimulatedThread {
         return name.isEmpty() ? "thread" : StableText.of(name);
     }
 
+    /** Returns true during a call to {@link Object#wait}. */
+    public boolean isInWait() {
+        return inWait;
+    }
+
     public boolean hasEnded() {
         return state == State.ENDED;
     }
