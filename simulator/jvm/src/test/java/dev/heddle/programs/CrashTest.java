@@ -131,7 +131,7 @@ class CrashTest {
     }
 
     @Test
-    void nothingKeepsTheObjectsOfAnEarlierExecution() {
+    void nothingKeepsTheObjectsOfAnEarlierExecution() throws InterruptedException {
         List<Reference<Object>> references = new ArrayList<>();
         new Simulation(() -> {
             java.util.Timer timer = new java.util.Timer();
@@ -151,6 +151,11 @@ class CrashTest {
             references.add(new PhantomReference<>(all, null));
         }).with("at 0s crash n1", "at 1s recover n1").transcripts(1, 2);
         System.gc();
+        // The JVM lets go of an ended thread some time after join has returned. A leak outlasts any wait.
+        for (int i = 0; i < 20 && !references.getFirst().refersTo(null); i++) {
+            Thread.sleep(100);
+            System.gc();
+        }
         assertEquals(List.of(true, true), references.stream().limit(2).map(one -> one.refersTo(null)).toList());
     }
 }

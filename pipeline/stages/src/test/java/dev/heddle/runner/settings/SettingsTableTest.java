@@ -31,9 +31,10 @@ class SettingsTableTest {
     }
 
     private static String row(Setting<?> setting) {
+        String label = setting.type().label();
         String option = setting.topic() == Setting.Topic.JVM
-                ? "-D" + setting.systemProperty() + "=" + setting.type().label()
-                : (setting.option() + " " + setting.type().label()).strip();
+                ? "-D" + setting.systemProperty() + "=" + (label.isEmpty() ? "true" : label)
+                : (setting.option() + " " + label).strip();
         String scope = setting.role().scope().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         return Stream.of("`" + setting.name() + "`", "`" + option + "`", scope, setting.description())
                 .map(cell -> cell.replace("|", "\\|")).collect(Collectors.joining(" | ", "| ", " |\n"));
