@@ -33,7 +33,9 @@ class BannedCallsTest {
 
     @Test
     void noGlobalRandomness() {
-        noClasses().should().callMethod(Math.class, "random")
+        // RandomCalls seeds the JDK's generators for code outside of any simulation.
+        noClasses().that().doNotHaveFullyQualifiedName("dev.heddle.jvm.machine.RandomCalls")
+                .should().callMethod(Math.class, "random")
                 .orShould().callMethod(ThreadLocalRandom.class, "current")
                 .because("a strategy draws from its Rng and a target from its own java.util.Random")
                 .check(CLASSES);

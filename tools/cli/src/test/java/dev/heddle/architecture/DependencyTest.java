@@ -169,7 +169,7 @@ class DependencyTest {
         classes().that().resideInAPackage("dev.heddle.jvm..")
                 .should().onlyDependOnClassesThat(resideInAnyPackage("dev.heddle.jvm..", "dev.heddle.harness..",
                         "org.objectweb.asm..", "org.jacoco.core..", "net.bytebuddy.agent..", "java..",
-                        "javax.management..", "javax.net.ssl", "jdk.net.."))
+                        "javax.management..", "javax.net.ssl", "jdk.net..", "org.jspecify.."))
                 .check(CLASSES);
     }
 

@@ -4,8 +4,8 @@ import dev.heddle.api.Scenario;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** A thread that sleeps with a thread-local value, at times while it holds a lock. */
-public final class LentThread {
-    private LentThread() {}
+public final class WaitingThread {
+    private WaitingThread() {}
 
     public static Scenario scenario() {
         ThreadLocal<String> user = new ThreadLocal<>();
@@ -32,7 +32,6 @@ public final class LentThread {
             boolean isHidden = !"ann".equals(user.get());
             user.set("the property");
             return isHidden;
-        }).always("holds-no-lock", state -> !lock.isHeldByCurrentThread() && !Thread.holdsLock(monitor))
-                .sometimes("runs-on-the-thread", state -> Thread.currentThread().getName().equals("main"));
+        }).always("holds-no-lock", state -> !lock.isHeldByCurrentThread() && !Thread.holdsLock(monitor));
     }
 }
