@@ -83,7 +83,8 @@ public record ThreadSample(
             return Activity.SUSPENDED;
         } else if (Stream.of(stack).anyMatch(ThreadSample::loadsClass)) {
             return Activity.LOADING_CLASSES;
-        } else if (info.getThreadState() != Thread.State.RUNNABLE) {
+        } else if (info.getThreadState() != Thread.State.RUNNABLE || thread.getState() == Thread.State.BLOCKED) {
+            // The JVM's report calls a thread runnable if the owner of its monitor is a suspended continuation.
             return Activity.WAITING;
         }
         return stack.length > 0 && stack[0].isNativeMethod() ? Activity.NATIVE : Activity.RUNNING;

@@ -2,11 +2,16 @@ package dev.heddle.jvm.fiber;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.heddle.harness.search.watchdog.ThreadSample;
+import dev.heddle.harness.world.thread.Fiber;
 import dev.heddle.jvm.agent.Agent;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +32,33 @@ class FibersTest {
                 .redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertEquals(areEnabled, output.strip().lines().toList().getLast(), output);
+    }
+
+    /** The JVM reports such a thread as runnable, so the watchdog would wait forever for it to use CPU time. */
+    @Test
+    void aThreadThatNeedsTheMonitorOfASuspendedFiberCountsAsWaiting() throws InterruptedException {
+        Agent.connect();
+        Object monitor = new Object();
+        Fiber holder = Objects.requireNonNull(Fibers.create(new Thread(() -> {
+            synchronized (monitor) {
+                Continuation.yieldRunning();
+            }
+        })));
+        assertFalse(holder.resume());
+        Thread blocked = Thread.ofPlatform().daemon().start(() -> {
+            synchronized (monitor) {
+                monitor.notifyAll();
+            }
+        });
+        try {
+            while (blocked.isAlive() && blocked.getState() != Thread.State.BLOCKED) {
+                Thread.sleep(1);
+            }
+            assertEquals(ThreadSample.Activity.WAITING, ThreadSample.of(blocked).activity());
+        } finally {
+            holder.resume();
+            blocked.join();
+        }
     }
 
     /** Prints whether fibers are enabled in this JVM. */
