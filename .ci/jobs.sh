@@ -42,7 +42,7 @@ scoreboard-2     27  checks/scoreboard
 scoreboard-3     24  checks/scoreboard
 scoreboard-4     16  checks/scoreboard
 edits            15  checks/edits|harness|pipeline
-thread-kinds      6  checks/(thread-kinds|consensus)|harness|simulator/jvm"
+thread-kinds      7  checks/(thread-kinds|consensus)|harness|simulator/jvm"
 
 MAIN_BUILDS=(gradle-guide sbt-guide sbt-multi-jvm sbt-play sbt-service sbt-specs2)
 
