@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Turns the results of a class's schedules into verdicts. It explains each failure only once. */
 final class ClassVerdicts {
@@ -287,7 +288,8 @@ final class ClassVerdicts {
         }
         if (tally.uncheckedSchedule.isPresent()) {
             TestTally.Gap unchecked = tally.uncheckedSchedule.get();
-            return of(test, Status.INCONCLUSIVE, tally, unchecked.message(), List.of(unchecked.advice()));
+            return of(test, Status.INCONCLUSIVE, tally, unchecked.message(),
+                    Stream.concat(tally.otherVersions.stream(), Stream.of(unchecked.advice())).toList());
         }
         if (tally.passing != null && !tally.otherVersions.isEmpty()) {
             return of(test, Status.PASSED, tally, "", List.copyOf(tally.otherVersions));

@@ -5,6 +5,8 @@ import static java.lang.invoke.MethodType.methodType;
 import dev.heddle.jvm.rewriting.Memory;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,6 +35,8 @@ record Continuation(Object real) {
     private static final MethodHandle STACK_TRACE;
     private static final MethodHandle LIVE_FRAMES;
     private static final MethodHandle MONITORS;
+    private static final MethodHandle SNAPSHOT;
+    private static final MethodHandle BLOCKED_ON;
 
     static {
         try {
@@ -52,6 +56,11 @@ record Continuation(Object real) {
                     .findStatic(liveFrame, "getStackWalker", methodType(StackWalker.class, TYPE.getSuperclass()))
                     .asType(methodType(StackWalker.class, Object.class));
             MONITORS = method(lookup, liveFrame, "getMonitors", Object[].class);
+            Class<?> snapshot = ThreadInternals.jdkClass("jdk.internal.vm.ThreadSnapshot");
+            SNAPSHOT = unreflect(snapshot.getDeclaredMethod("of", Thread.class))
+                    .asType(methodType(Object.class, Thread.class));
+            BLOCKED_ON = unreflect(snapshot.getDeclaredMethod("blockedOn"))
+                    .asType(methodType(Object.class, Object.class));
         } catch (Throwable thrown) {
             throw ThreadInternals.rethrow(thrown);
         }
@@ -60,6 +69,12 @@ record Continuation(Object real) {
     private static MethodHandle method(MethodHandles.Lookup lookup, Class<?> owner, String name, Class<?> result)
             throws ReflectiveOperationException {
         return lookup.findVirtual(owner, name, methodType(result)).asType(methodType(result, Object.class));
+    }
+
+    /** Gives access to a method without opening its package, which the application would notice. */
+    private static MethodHandle unreflect(Method method) throws IllegalAccessException {
+        Memory.UNSAFE.putBoolean(method, Memory.offset(AccessibleObject.class, "override"), true);
+        return MethodHandles.lookup().unreflect(method);
     }
 
     /** Returns a continuation that has not run yet, and whose fiber {@link #fiberOf} finds. */
@@ -137,6 +152,18 @@ record Continuation(Object real) {
             // The compiler may have removed an object that no other thread can see.
             monitors.removeIf(monitor -> monitor == null);
             return monitors;
+        } catch (Throwable thrown) {
+            throw ThreadInternals.rethrow(thrown);
+        }
+    }
+
+    /** Returns the object whose monitor an operating system's thread is trying to enter, or null. */
+    static @Nullable Object monitorAwaitedBy(Thread real) {
+        try {
+            Object snapshot = (Object) SNAPSHOT.invokeExact(real);
+            return snapshot == null ? null : (Object) BLOCKED_ON.invokeExact(snapshot);
+        } catch (IllegalStateException notBlocked) {
+            return null;
         } catch (Throwable thrown) {
             throw ThreadInternals.rethrow(thrown);
         }

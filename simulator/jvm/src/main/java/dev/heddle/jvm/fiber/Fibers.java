@@ -2,7 +2,6 @@ package dev.heddle.jvm.fiber;
 
 import dev.heddle.harness.world.thread.Fiber;
 import java.lang.management.ManagementFactory;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -65,9 +64,11 @@ public final class Fibers {
         return Objects.requireNonNull(fiberOf(suspended)).continuation().stackTrace();
     }
 
-    /** Returns the objects whose monitors a {@linkplain #isSuspended suspended} fiber holds. */
-    public static List<Object> monitorsOf(Thread suspended) {
-        return Objects.requireNonNull(fiberOf(suspended)).continuation().monitors();
+    /** Returns true if a {@linkplain #isSuspended suspended} fiber holds the monitor that a real thread needs. */
+    public static boolean blocks(Thread suspended, Thread real) {
+        Object awaited = Continuation.monitorAwaitedBy(real);
+        return Objects.requireNonNull(fiberOf(suspended)).continuation().monitors().stream()
+                .anyMatch(monitor -> monitor == awaited);
     }
 
     /** Returns true for the class of the frame that calls a fiber's thread. Its callers belong to the host. */

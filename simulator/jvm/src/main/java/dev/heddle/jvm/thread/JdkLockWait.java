@@ -27,21 +27,18 @@ public final class JdkLockWait {
         SimulatedThread blocked = SimulatedThread.on(ExecutionThreads.runningOn(real));
         ThreadInfo info =
                 ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {real.threadId()}, true, false)[0];
-        if (blocked == null || info == null || info.getLockInfo() == null) {
+        if (blocked == null || info == null) {
             return Optional.empty();
         }
-        return blocked.process.runtime.suspended.stream().filter(other -> holdsLockOf(info, other.carrier.thread))
+        return blocked.process.runtime.suspended.stream().filter(other -> blocks(other.carrier.thread, real, info))
                 .findFirst().map(holder -> new JdkLockWait(blocked, holder, info.getLockedMonitors()));
     }
 
-    /** The JVM knows the owner of a monitor only if the owner has one of the operating system's threads. */
-    private static boolean holdsLockOf(ThreadInfo waiter, Thread thread) {
-        if (!Fibers.isSuspended(thread)) {
-            return Fibers.hostOf(thread).threadId() == waiter.getLockOwnerId();
-        }
-        return Fibers.monitorsOf(thread).stream()
-                .anyMatch(monitor -> monitor.getClass().getName().equals(waiter.getLockInfo().getClassName())
-                        && System.identityHashCode(monitor) == waiter.getLockInfo().getIdentityHashCode());
+    /** A thread's report names the monitor and its owner only if the owner has an operating system's thread. */
+    private static boolean blocks(Thread holder, Thread waiter, ThreadInfo report) {
+        return Fibers.isSuspended(holder)
+                ? Fibers.blocks(holder, waiter)
+                : Fibers.hostOf(holder).threadId() == report.getLockOwnerId();
     }
 
     /**

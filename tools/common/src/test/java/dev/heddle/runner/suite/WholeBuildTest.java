@@ -372,9 +372,12 @@ class WholeBuildTest {
         SuiteOptions options = options(new InterleavingPlan(1, null, 0, InterleavingPlan.UNTIMED),
                 AcceptedFailures.NONE, new Schedule(inside.header().withServers(List.of("jdk-11")), inside.events()));
 
-        assertEquals(List.of("note: the schedule was recorded with jdk-11, but this replay used jdk-"
-                + Runtime.version().feature() + "; an exact replay requires the same major version"),
-                run("Mixed", options, 1).get("joins").details());
+        TestVerdict stale = run("Mixed", options, 1).get("joins");
+
+        assertEquals(Status.INCONCLUSIVE, stale.status());
+        assertEquals("note: the schedule was recorded with jdk-11, but this replay used jdk-"
+                + Runtime.version().feature() + "; an exact replay requires the same major version",
+                stale.details().getFirst());
     }
 
     @Test
