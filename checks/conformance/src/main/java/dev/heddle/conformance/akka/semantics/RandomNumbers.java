@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.SecureRandomSpi;
 import java.util.Arrays;
+import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
@@ -62,21 +63,29 @@ final class RandomNumbers {
     }
 
     @Allows("false")
-    static Object unseededGeneratorsAgree(Host host) {
-        return RandomGeneratorFactory.all()
-                .anyMatch(factory -> factory.create().nextLong() == factory.create().nextLong());
+    static Object unseededGeneratorsAgree(Host host) throws Exception {
+        for (RandomGeneratorFactory<?> factory : RandomGeneratorFactory.all().toList()) {
+            if (repeats(() -> factory.create().nextLong())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Allows("true")
     static Object seededSha1Repeats(Host host) throws Exception {
-        return seeded("SHA1PRNG").nextLong() == seeded("SHA1PRNG").nextLong();
+        return repeats(() -> seeded("SHA1PRNG").nextLong());
     }
 
     @Allows("false false false")
     static Object seedThatOnlyAddsRepeats(Host host) throws Exception {
-        return (seededAfterUse() == seededAfterUse()) + " "
-                + (seeded("NativePRNG").nextLong() == seeded("NativePRNG").nextLong()) + " "
-                + (seeded("DRBG").nextLong() == seeded("DRBG").nextLong());
+        return repeats(RandomNumbers::seededAfterUse) + " " + repeats(() -> seeded("NativePRNG").nextLong()) + " "
+                + repeats(() -> seeded("DRBG").nextLong());
+    }
+
+    private static boolean repeats(Callable<Long> draw) throws Exception {
+        long first = draw.call();
+        return first == draw.call();
     }
 
     @Allows("7070707 [7]")
