@@ -155,6 +155,16 @@ public final class ExecutionThreads {
         }
     }
 
+    /**
+     * Records that another of the operating system's threads goes on with the calling thread's code, while the caller
+     * waits for it. Does nothing unless it is the caller's turn.
+     */
+    public void lendTurn(Thread other) {
+        if (!over && turns.running() == Thread.currentThread()) {
+            turns.giveTurn(other, other);
+        }
+    }
+
     /** Returns the number of calls to {@link #visit} in all executions. Thread-safe. */
     public long visits() {
         return visits.get();
@@ -193,9 +203,12 @@ public final class ExecutionThreads {
         }
     }
 
-    /** Returns true if it is the calling thread's turn, or if no execution is running. */
+    /**
+     * Returns true if it is the calling thread's turn, or if no execution is running. A thread that has borrowed
+     * another's stack has its id.
+     */
     public boolean isOwnedByCaller() {
-        return over || turns.running() == Thread.currentThread();
+        return over || turns.running().threadId() == Thread.currentThread().threadId();
     }
 
     /** Returns true if {@link #abort} was called. */

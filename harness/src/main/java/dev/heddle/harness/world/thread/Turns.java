@@ -189,7 +189,7 @@ final class Turns {
         }
     }
 
-    private void giveTurn(Thread thread, Thread host) {
+    void giveTurn(Thread thread, Thread host) {
         working = host;
         running = thread;
     }

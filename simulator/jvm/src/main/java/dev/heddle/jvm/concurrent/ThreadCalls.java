@@ -1,6 +1,5 @@
 package dev.heddle.jvm.concurrent;
 
-import dev.heddle.jvm.fiber.Fibers;
 import dev.heddle.jvm.fiber.ThreadInternals;
 import dev.heddle.jvm.fiber.VirtualThreads;
 import dev.heddle.jvm.lang.Instructions;
@@ -12,6 +11,7 @@ import dev.heddle.jvm.thread.ThreadStarts;
 import dev.heddle.jvm.thread.ThreadView;
 import dev.heddle.jvm.thread.ThreadWaits;
 import dev.heddle.jvm.thread.Unsimulated;
+import java.util.Locale;
 
 /** The thread lifecycle: start, interruption and termination, and the properties that other threads can see. */
 public final class ThreadCalls {
@@ -100,11 +100,6 @@ public final class ThreadCalls {
         return ThreadView.isAlive(target);
     }
 
-    @Intercept.Call("java.lang.Thread.isDaemon")
-    public static boolean isDaemon(Thread target) {
-        return ThreadView.isDaemon(target);
-    }
-
     public static boolean isKnown(Thread target) {
         return runsNode() && SimulatedThread.on(target) != null;
     }
@@ -114,13 +109,13 @@ public final class ThreadCalls {
         return ThreadView.state(target);
     }
 
-    public static boolean isSuspendedFiber(Thread target) {
-        return Fibers.isSuspended(target);
+    public static boolean hasHiddenStack(Thread target) {
+        return ThreadView.hasHiddenStack(target);
     }
 
-    @Intercept.Body(value = "java.lang.Thread.getStackTrace", when = "isSuspendedFiber")
-    public static StackTraceElement[] stackOfFiber(Thread target) {
-        return ThreadView.stackOfFiber(target);
+    @Intercept.Body(value = "java.lang.Thread.getStackTrace", when = "hasHiddenStack")
+    public static StackTraceElement[] hiddenStack(Thread target) {
+        return ThreadView.hiddenStack(target);
     }
 
     /**
@@ -137,16 +132,6 @@ public final class ThreadCalls {
         return ThreadInternals.carrierOf(Thread.currentThread());
     }
 
-    @Intercept.Call(value = "java.lang.Thread.getName", by = Intercept.Callers.CODE_UNDER_TEST)
-    public static String name(Thread target) {
-        return ThreadView.name(target);
-    }
-
-    @Intercept.Call(value = "java.lang.Thread.setName", by = Intercept.Callers.CODE_UNDER_TEST)
-    public static void rename(Thread target, String name) {
-        ThreadView.rename(target, name);
-    }
-
     @Intercept.Call(value = {"java.lang.Thread.getId", "java.lang.Thread.threadId"},
             by = Intercept.Callers.CODE_UNDER_TEST)
     @SuppressWarnings("deprecation")
@@ -155,13 +140,34 @@ public final class ThreadCalls {
         if (carrier == null) {
             return target.getId();
         }
-        SimulatedThread thread = SimulatedThread.on(target);
-        if (thread == null && target == Thread.currentThread()) {
+        if (SimulatedThread.on(target) == null && target == Thread.currentThread()) {
             // Engine and property code runs on any idle thread, so it always gets the same thread id.
             return 1;
         }
-        boolean isWorker = thread != null && !thread.isApplicationThread();
-        return SimulatedProcess.of(carrier).statics().threadId(isWorker ? thread : target);
+        return SimulatedProcess.of(carrier).statics().threadId(target);
+    }
+
+    /** Returns the id by which a read-write lock tells its readers apart. */
+    @Intercept.Body("java.util.concurrent.locks.LockSupport.getThreadId")
+    public static long idForLock(Thread target) {
+        return ThreadView.uniqueId(target);
+    }
+
+    /** Writes what the JDK does, but with the simulated id. An observer gets none, as it must not use one up. */
+    @Intercept.Body({"java.lang.Thread.toString", VirtualThreads.BOUND_CLASS + ".toString"})
+    public static String describe(Object thread) {
+        Thread target = (Thread) thread;
+        StringBuilder text = new StringBuilder("Thread[#");
+        if (runsNode()) {
+            text.append(id(target));
+        }
+        if (ThreadView.isVirtual(target)) {
+            return text.insert(0, "Virtual").append(target.getName().isEmpty() ? "" : ",").append(target.getName())
+                    .append("]/").append(target.getState().name().toLowerCase(Locale.ROOT)).toString();
+        }
+        ThreadGroup group = target.getThreadGroup();
+        return text.append(',').append(target.getName()).append(',').append(target.getPriority()).append(',')
+                .append(group == null ? "" : group.getName()).append(']').toString();
     }
 
     /** Ignores the scheduler, because the engine chooses which thread runs. */

@@ -1,5 +1,6 @@
 package dev.heddle.jvm.concurrent;
 
+import dev.heddle.jvm.lang.HashCalls;
 import dev.heddle.jvm.lang.StackCalls;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
@@ -85,7 +86,7 @@ public final class ThreadListCalls {
 
     @Intercept.Body(BEAN + "getDaemonThreadCount")
     public static int daemonCount() {
-        return (int) live().stream().filter(ThreadCalls::isDaemon).count();
+        return (int) live().stream().filter(Thread::isDaemon).count();
     }
 
     /**
@@ -161,21 +162,40 @@ public final class ThreadListCalls {
                 .toArray(ThreadInfo[]::new);
     }
 
-    /** Describes a thread without its locks. The constructors of {@link ThreadInfo} would read the real thread. */
+    /** Describes a thread without the locks that it holds. The JDK's constructors would read the real thread. */
     private static ThreadInfo info(Thread thread, int depth) {
         Memory memory = Memory.UNSAFE;
         ThreadInfo info = (ThreadInfo) memory.allocateInstance(ThreadInfo.class);
         memory.putLong(info, infoField("threadId"), ThreadCalls.id(thread));
-        memory.putReference(info, infoField("threadName"), ThreadCalls.name(thread));
+        memory.putReference(info, infoField("threadName"), thread.getName());
         memory.putReference(info, infoField("threadState"), thread.getState());
-        memory.putBoolean(info, infoField("daemon"), ThreadCalls.isDaemon(thread));
+        memory.putBoolean(info, infoField("daemon"), thread.isDaemon());
         memory.putInt(info, infoField("priority"), thread.getPriority());
         memory.putReference(info, infoField("stackTrace"), stackTrace(thread, depth));
         memory.putReference(info, infoField("lockedMonitors"), new MonitorInfo[0]);
         memory.putReference(info, infoField("lockedSynchronizers"), new LockInfo[0]);
         Stream.of("lockOwnerId", "blockedTime", "waitedTime")
                 .forEach(name -> memory.putLong(info, infoField(name), UNKNOWN));
+        SimulatedThread simulated = SimulatedThread.on(thread);
+        if (simulated != null && simulated.awaitedObject() != null) {
+            addAwaitedLock(info, simulated);
+        }
         return info;
+    }
+
+    private static void addAwaitedLock(ThreadInfo info, SimulatedThread waiting) {
+        Object awaited = waiting.awaitedObject();
+        HashCalls.beforeIdentityHashCode(awaited);
+        LockInfo lock = new LockInfo(awaited.getClass().getName(), System.identityHashCode(awaited));
+        Memory.UNSAFE.putReference(info, infoField("lock"), lock);
+        Memory.UNSAFE.putReference(info, infoField("lockName"), lock.toString());
+        // Only the monitors of suspended threads are recorded.
+        boolean isHeldByCaller = waiting.realThread() != Thread.currentThread() && Thread.holdsLock(awaited);
+        SimulatedThread holder = isHeldByCaller ? SimulatedThread.current() : waiting.holderOfAwaitedLock();
+        if (holder != null) {
+            Memory.UNSAFE.putLong(info, infoField("lockOwnerId"), ThreadCalls.id(holder.realThread()));
+            Memory.UNSAFE.putReference(info, infoField("lockOwnerName"), holder.realThread().getName());
+        }
     }
 
     private static long infoField(String name) {

@@ -82,11 +82,6 @@ public final class WaitCalls {
         }
     }
 
-    @Intercept.BeforeBody("java.util.concurrent.locks.AbstractOwnableSynchronizer.setExclusiveOwnerThread")
-    public static void beforeOwning(Object lock, Thread owner) {
-        Parking.recordOwner(lock, owner);
-    }
-
     /** Prevents engine and property code from blocking on a lock held by a suspended thread. */
     @Intercept.BeforeBody({"java.util.concurrent.locks.AbstractQueuedSynchronizer.acquireShared",
         "java.util.concurrent.locks.AbstractQueuedSynchronizer.acquire"})

@@ -31,7 +31,6 @@ record Continuation(Object real) {
     private static final MethodHandle RUN;
     private static final MethodHandle YIELD;
     private static final MethodHandle IS_DONE;
-    private static final MethodHandle SET_CURRENT_THREAD;
     private static final MethodHandle STACK_TRACE;
     private static final MethodHandle LIVE_FRAMES;
     private static final MethodHandle MONITORS;
@@ -49,8 +48,6 @@ record Continuation(Object real) {
             RUN = method(lookup, TYPE, "run", void.class);
             YIELD = lookup.findStatic(TYPE, "yield", methodType(boolean.class, scopeClass)).bindTo(scope);
             IS_DONE = method(lookup, TYPE, "isDone", boolean.class);
-            SET_CURRENT_THREAD =
-                    lookup.findStatic(TYPE, "setCurrentThread", methodType(void.class, Thread.class, Thread.class));
             STACK_TRACE = method(lookup, TYPE, "getStackTrace", StackTraceElement[].class);
             LIVE_FRAMES = lookup
                     .findStatic(liveFrame, "getStackWalker", methodType(StackWalker.class, TYPE.getSuperclass()))
@@ -93,19 +90,10 @@ record Continuation(Object real) {
         return TYPE.isInstance(real) && UNSAFE.getReference(real, FIBER) instanceof ThreadFiber fiber ? fiber : null;
     }
 
-    /**
-     * Runs this continuation on the calling thread until it yields or ends, and returns true if it has ended.
-     *
-     * @param current the thread that meanwhile is the current one, and owns the monitors that are entered
-     */
-    boolean runAs(Thread host, Thread current) {
+    /** Runs this continuation on the calling thread until it yields or ends, and returns true if it has ended. */
+    boolean run() {
         try {
-            SET_CURRENT_THREAD.invokeExact(host, current);
-            try {
-                RUN.invokeExact(real);
-            } finally {
-                SET_CURRENT_THREAD.invokeExact(host, host);
-            }
+            RUN.invokeExact(real);
             return (boolean) IS_DONE.invokeExact(real);
         } catch (Throwable thrown) {
             throw ThreadInternals.rethrow(thrown);

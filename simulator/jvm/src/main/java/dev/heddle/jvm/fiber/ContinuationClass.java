@@ -1,6 +1,5 @@
 package dev.heddle.jvm.fiber;
 
-import java.lang.invoke.MethodHandles;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -17,14 +16,8 @@ import org.objectweb.asm.Opcodes;
  *     HeddleContinuation(ContinuationScope scope, Runnable code) { super(scope, code); }
  *     protected void onPinned(Pinned reason) {}
  *     static ContinuationScope newScope(String name) { return new ContinuationScope(name); }
- *
- *     &#64;ChangesCurrentThread &#64;DontInline
- *     static void setCurrentThread(Thread host, Thread current) { host.setCurrentThread(current); }
  * }
  * }
- *
- * <p>The optimizing compiler takes the current thread for a constant unless a method has these annotations, and it
- * heeds them only in the JDK's own classes.
  */
 final class ContinuationClass implements Opcodes {
     private static final String NAME = "java/lang/HeddleContinuation";
@@ -33,15 +26,8 @@ final class ContinuationClass implements Opcodes {
 
     private ContinuationClass() {}
 
-    /** Defines the class, unless another copy of Heddle has done so. */
     static Class<?> define() {
-        Class<?> defined = Class.forName(Object.class.getModule(), NAME.replace('/', '.'));
-        try {
-            return defined != null ? defined
-                    : MethodHandles.privateLookupIn(Object.class, MethodHandles.lookup()).defineClass(bytes());
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("cannot define " + NAME, e);
-        }
+        return ThreadInternals.defineInJdk(NAME, ContinuationClass::bytes);
     }
 
     private static byte[] bytes() {
@@ -51,7 +37,6 @@ final class ContinuationClass implements Opcodes {
         addConstructor(type);
         end(type.visitMethod(ACC_PROTECTED, "onPinned", "(L" + CONTINUATION + "$Pinned;)V", null, null), RETURN);
         addNewScope(type);
-        addSetCurrentThread(type);
         return type.toByteArray();
     }
 
@@ -73,17 +58,6 @@ final class ContinuationClass implements Opcodes {
         code.visitVarInsn(ALOAD, 0);
         code.visitMethodInsn(INVOKESPECIAL, SCOPE, "<init>", "(Ljava/lang/String;)V", false);
         end(code, ARETURN);
-    }
-
-    private static void addSetCurrentThread(ClassWriter type) {
-        MethodVisitor code =
-                type.visitMethod(ACC_STATIC, "setCurrentThread", "(Ljava/lang/Thread;Ljava/lang/Thread;)V", null, null);
-        code.visitAnnotation("Ljdk/internal/vm/annotation/ChangesCurrentThread;", true).visitEnd();
-        code.visitAnnotation("Ljdk/internal/vm/annotation/DontInline;", true).visitEnd();
-        code.visitVarInsn(ALOAD, 0);
-        code.visitVarInsn(ALOAD, 1);
-        code.visitMethodInsn(INVOKEVIRTUAL, "java/lang/Thread", "setCurrentThread", "(Ljava/lang/Thread;)V", false);
-        end(code, RETURN);
     }
 
     private static void end(MethodVisitor code, int returnOpcode) {

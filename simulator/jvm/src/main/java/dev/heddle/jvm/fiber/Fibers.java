@@ -18,12 +18,20 @@ public final class Fibers {
     /** The result of the self-test, which is computed on first use. */
     private static final class Support {
         static final boolean IS_AVAILABLE = !hasDebugger() && SelfTest.passes();
+    }
 
-        /** A debugger knows only the threads that the JVM has started. */
-        private static boolean hasDebugger() {
-            return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                    .anyMatch(option -> option.matches("-(agentlib:|agentpath:.*|Xrun)jdwp.*"));
-        }
+    /** The answer of {@link #hasDebugger}, which is computed on first use. */
+    private static final class Debugger {
+        static final boolean IS_ATTACHED = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(option -> option.matches("-(agentlib:|agentpath:.*|Xrun)jdwp.*"));
+    }
+
+    /**
+     * Returns true if this JVM has a debugger, which knows only the threads that the JVM has started. Must be called
+     * outside of any simulation.
+     */
+    public static boolean hasDebugger() {
+        return Debugger.IS_ATTACHED;
     }
 
     /** Returns true if threads become fibers. Must be called outside of any simulation. */

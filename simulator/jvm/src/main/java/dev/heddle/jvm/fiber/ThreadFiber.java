@@ -17,8 +17,6 @@ final class ThreadFiber implements Fiber {
     private static final int SUSPENSIONS_PER_MEASUREMENT = 64;
 
     private static final Memory UNSAFE = Memory.UNSAFE;
-    /** The address of the JVM's own thread, through which {@code unpark} and {@code getStackTrace} reach the host. */
-    private static final long NATIVE_THREAD = Memory.offset(Thread.class, "eetop");
     /** The continuation that a thread carries. A fiber's thread carries none, so this field keeps its own. */
     private static final long CONTINUATION = Memory.offset(Thread.class, "cont");
 
@@ -56,7 +54,7 @@ final class ThreadFiber implements Fiber {
         boolean hasEnded = runOn(Thread.currentThread());
         if (hasEnded) {
             UNSAFE.putReference(thread, CONTINUATION, null);
-            ThreadInternals.setStatus(thread, ThreadInternals.TERMINATED);
+            ThreadInternals.markAsEnded(thread);
             return true;
         }
         suspensions++;
@@ -68,11 +66,11 @@ final class ThreadFiber implements Fiber {
 
     private boolean runOn(Thread caller) {
         host = caller;
-        UNSAFE.putLong(thread, NATIVE_THREAD, UNSAFE.getLong(caller, NATIVE_THREAD));
+        ThreadInternals.directTo(thread, caller);
         try {
-            return continuation.runAs(caller, thread);
+            return CurrentThread.callAs(thread, continuation::run);
         } finally {
-            UNSAFE.putLong(thread, NATIVE_THREAD, 0);
+            ThreadInternals.detach(thread);
             host = null;
         }
     }

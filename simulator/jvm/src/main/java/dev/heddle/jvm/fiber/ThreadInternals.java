@@ -6,20 +6,26 @@ import dev.heddle.jvm.rewriting.JdkRewriter;
 import dev.heddle.jvm.rewriting.Memory;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
+import java.util.function.Supplier;
 
 /** The private members of {@link Thread} with which the JVM starts and ends a thread. */
 public final class ThreadInternals {
     /** The JVM's numbers for the states of a thread. */
     private static final int NEW = 0;
     static final int RUNNABLE = 5;
-    static final int TERMINATED = 2;
+    private static final int TERMINATED = 2;
+    private static final int PARKED = 0x291;
 
     private static final Memory UNSAFE = Memory.UNSAFE;
     private static final Class<?> HOLDER_CLASS = jdkClass("java.lang.Thread$FieldHolder");
     private static final Class<?> VIRTUAL_THREAD = jdkClass("java.lang.VirtualThread");
     private static final long HOLDER = Memory.offset(Thread.class, "holder");
+    private static final long ID = Memory.offset(Thread.class, "tid");
+    /** The address of the JVM's own thread, through which {@code unpark} and {@code getStackTrace} reach it. */
+    private static final long NATIVE_THREAD = Memory.offset(Thread.class, "eetop");
     private static final long STATUS = Memory.offset(HOLDER_CLASS, "threadStatus");
     private static final long STACK_SIZE = Memory.offset(HOLDER_CLASS, "stackSize");
+    private static final long BUFFERS = Memory.offset(HOLDER_CLASS, "terminatingThreadLocals");
     private static final long CARRIER = Memory.offset(VIRTUAL_THREAD, "carrierThread");
     private static final MethodHandle START = method("start0");
     private static final MethodHandle DISPATCH_UNCAUGHT = method("dispatchUncaughtException", Throwable.class);
@@ -36,7 +42,19 @@ public final class ThreadInternals {
         return type;
     }
 
-    private static MethodHandle method(String name, Class<?>... parameters) {
+    /** Defines a class in the package {@code java.lang}, unless another copy of Heddle has done so. */
+    static Class<?> defineInJdk(String internalName, Supplier<byte[]> bytes) {
+        Class<?> defined = Class.forName(Object.class.getModule(), internalName.replace('/', '.'));
+        try {
+            return defined != null ? defined
+                    : MethodHandles.privateLookupIn(Object.class, MethodHandles.lookup()).defineClass(bytes.get());
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("cannot define " + internalName, e);
+        }
+    }
+
+    /** Returns a method of {@link Thread} that has no result, and throws if this JDK lacks it. */
+    static MethodHandle method(String name, Class<?>... parameters) {
         try {
             return MethodHandles.privateLookupIn(Thread.class, MethodHandles.lookup())
                     .findVirtual(Thread.class, name, methodType(void.class, parameters));
@@ -60,6 +78,39 @@ public final class ThreadInternals {
 
     static void setStatus(Thread thread, int status) {
         UNSAFE.putInt(UNSAFE.getReference(thread, HOLDER), STATUS, status);
+    }
+
+    /** Lets a thread that the JVM has not started look like one that waits for work. */
+    public static void markAsWaiting(Thread thread) {
+        setStatus(thread, PARKED);
+    }
+
+    /** Lets a thread that the JVM has not started look like one that has ended. */
+    public static void markAsEnded(Thread thread) {
+        setStatus(thread, TERMINATED);
+    }
+
+    /** Directs what the JVM does for a thread that it has not started, such as unparking it, to another thread. */
+    static void directTo(Thread thread, Thread host) {
+        UNSAFE.putLong(thread, NATIVE_THREAD, UNSAFE.getLong(host, NATIVE_THREAD));
+    }
+
+    /** Like {@link #directTo}, but also gives the thread the other's id, and thereby its monitors. */
+    public static void attach(Thread thread, Thread lender) {
+        UNSAFE.putLong(thread, ID, UNSAFE.getLong(lender, ID));
+        directTo(thread, lender);
+    }
+
+    /** Moves the native buffers that the JDK keeps for a thread, and frees only when that thread ends. */
+    public static void moveBuffers(Thread from, Thread to) {
+        Object holder = UNSAFE.getReference(from, HOLDER);
+        UNSAFE.putReference(UNSAFE.getReference(to, HOLDER), BUFFERS, UNSAFE.getReference(holder, BUFFERS));
+        UNSAFE.putReference(holder, BUFFERS, null);
+    }
+
+    /** Ends the effect of {@link #directTo}. */
+    public static void detach(Thread thread) {
+        UNSAFE.putLong(thread, NATIVE_THREAD, 0);
     }
 
     /** Returns true if the creator of a thread has chosen the size of its stack. */

@@ -245,11 +245,7 @@ public final class SharedAccesses implements ThreadRuntime.Listener {
         }
         Object target = object;
         String name = variable;
-        if (object instanceof Thread real) {
-            // The real thread that a worker borrows differs between runs.
-            SimulatedThread worker = SimulatedThread.on(real);
-            target = worker == null || worker.isApplicationThread() ? real : worker;
-        } else if (!variable.equals(Handlers.MONITOR) && ConcurrentObjects.contains(object)) {
+        if (!variable.equals(Handlers.MONITOR) && ConcurrentObjects.contains(object)) {
             target = threadSafe.behind(object);
             name = target.getClass().getName();
         }

@@ -200,7 +200,7 @@ public final class ClassStatics {
     private Object[] use(StaticState state, Carrier carrier) {
         Initialization initialization = state.classes.get(this);
         boolean isUnfinished = initialization != null && initialization.initial == null;
-        if (isUnfinished && initialization.runner != Thread.currentThread()) {
+        if (isUnfinished && initialization.runner != Carrier.ownerOfStack()) {
             awaitInitializer(initialization, carrier.running());
             if (state.classes.get(this) != initialization) {
                 // The initializer's node has crashed, so the initializer runs again.
@@ -281,7 +281,7 @@ public final class ClassStatics {
             cells[i] = variables.get(i).newCell();
         }
         Initialization initialization = new Initialization(state, type, cells);
-        initialization.runner = Thread.currentThread();
+        initialization.runner = Carrier.ownerOfStack();
         latestCells = cells;
         ClassInitializer outer = carrier == null ? null : carrier.initializer();
         try {

@@ -2,6 +2,7 @@ package dev.heddle.jvm.statics;
 
 import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.jvm.fiber.Fibers;
+import dev.heddle.jvm.thread.Carrier;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -104,7 +105,7 @@ public final class InitializerLock {
     private synchronized boolean tryAcquire(Object user) {
         if (owner == null || owner == user) {
             owner = user;
-            runners.push(Thread.currentThread());
+            runners.push(Carrier.ownerOfStack());
             changes++;
             stuck = false;
         }
@@ -113,7 +114,7 @@ public final class InitializerLock {
 
     public synchronized void release() {
         assert owner != null : "the lock is not held";
-        runners.remove(Thread.currentThread());
+        runners.remove(Carrier.ownerOfStack());
         if (runners.isEmpty()) {
             owner = null;
         }

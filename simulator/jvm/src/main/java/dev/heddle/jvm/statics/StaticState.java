@@ -123,8 +123,8 @@ public final class StaticState {
         counters.merge(counter, -1, Integer::sum);
     }
 
-    /** Returns the id of a thread or worker. Ids are assigned in the order in which the application asks for them. */
-    public long threadId(Object thread) {
+    /** Returns the id of a thread. Ids are assigned in the order in which the application asks for them. */
+    public long threadId(Thread thread) {
         // The id 1 belongs to engine and property code.
         return threadIds.computeIfAbsent(thread, unknown -> threadIds.size() + 2L);
     }

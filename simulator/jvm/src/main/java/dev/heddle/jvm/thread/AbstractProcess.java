@@ -38,6 +38,8 @@ public abstract class AbstractProcess {
     private Optional<Supplier<?>> onVariation = Optional.empty();
     private final Node node;
     private final int incarnation;
+    /** The workers that the operating system has started, for the sake of a debugger. */
+    final List<WorkerThread> startedWorkers = new ArrayList<>();
     private final Workers workers = new Workers(this, "main", null);
     private boolean ended;
     private long draws;
@@ -242,6 +244,9 @@ public abstract class AbstractProcess {
     /** Discards all threads, none of which may still be suspended. */
     protected final void discardThreads() {
         threads.clear();
+        while (!startedWorkers.isEmpty()) {
+            startedWorkers.getLast().end();
+        }
     }
 
     /** Returns the reading of the clock that measures sleeps and timeouts. */

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The threads that the application has started in one process. Unlike workers, each has its own {@link Thread}. */
+/** The threads that the application has started in one process. Unlike workers, each has its own stack. */
 public final class ApplicationThreads {
 
     private final AbstractProcess process;
@@ -85,10 +85,11 @@ public final class ApplicationThreads {
     }
 
     private SimulatedThread register(Thread real) {
-        SimulatedThread thread = new SimulatedThread(process, real.getName());
+        SimulatedThread thread = new SimulatedThread(process, real);
         thread.interrupted = real.isInterrupted();
         thread.carrier = Carrier.add(real, runtime);
         thread.carrier.runtime = runtime;
+        thread.carrier.resident = thread;
         thread.carrier.mounted = thread;
         thread.carrier.running = thread;
         started.add(thread);
@@ -112,7 +113,7 @@ public final class ApplicationThreads {
         if (process.isAlive() && outlastsMain(thread)) {
             onThreadEnd.run();
         }
-        runtime.locks.notifyWaiters(runtime, thread.carrier.thread, true);
+        runtime.locks.notifyWaiters(runtime, thread.thread, true);
         runtime.locks.ended(thread);
         thread.carrier.running = null;
         thread.carrier.runtime = null;
@@ -123,7 +124,7 @@ public final class ApplicationThreads {
     private static void runExitOfJdk(SimulatedThread thread) {
         thread.isExiting = true;
         try {
-            ThreadInternals.exit(thread.carrier.thread);
+            ThreadInternals.exit(thread.thread);
         } catch (HookError error) {
             throw error;
         } catch (RuntimeException | Error ignored) {
@@ -146,7 +147,7 @@ public final class ApplicationThreads {
 
     /** Returns the application's own objects for the threads that have not ended. */
     public List<Thread> liveThreads() {
-        return live().map(thread -> thread.carrier.thread).toList();
+        return live().map(thread -> thread.thread).toList();
     }
 
     public void listen(Listener observer) {
@@ -206,7 +207,7 @@ public final class ApplicationThreads {
 
     private void printUncaught(Thread thread, Throwable thrown) {
         if (errorStream != null && !(thrown instanceof VirtualMachineError)) {
-            errorStream.print("Exception in thread \"" + ThreadView.name(thread) + "\" ");
+            errorStream.print("Exception in thread \"" + thread.getName() + "\" ");
             thrown.printStackTrace(errorStream);
         }
     }
@@ -255,7 +256,7 @@ public final class ApplicationThreads {
         if (!thread.waitsForever()) {
             return Optional.empty();
         }
-        Thread real = thread.carrier.thread;
+        Thread real = thread.thread;
         StackTraceElement[] stack = thread.stack();
         if (Frames.awaitsWork(stack, real.isDaemon())) {
             return Optional.empty();
@@ -274,7 +275,7 @@ public final class ApplicationThreads {
 
     /** Returns true if a thread keeps its process alive after the main method has returned. */
     boolean outlastsMain(SimulatedThread thread) {
-        return !isMain(thread) && !thread.carrier.thread.isDaemon();
+        return !isMain(thread) && !thread.thread.isDaemon();
     }
 
     public int startedCount() {

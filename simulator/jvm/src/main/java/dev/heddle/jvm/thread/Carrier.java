@@ -15,8 +15,8 @@ import java.util.function.Supplier;
  * the scenario's functions that the engine calls. It sees the clock and the static fields of the process that ran last,
  * but nothing that it does changes the execution.
  *
- * <p>Carriers are found through a table, because a thread's thread-local variables are swapped for those of the
- * simulated thread that it runs.
+ * <p>Carriers are found through a table, because other threads look for them too, and thread-local variables belong to
+ * the application.
  */
 public final class Carrier {
     private static final long ID = Memory.offset(Thread.class, "tid");
@@ -29,6 +29,8 @@ public final class Carrier {
     ThreadRuntime runtime;
     /** The simulated thread whose code is running, or null while the thread is observing. */
     SimulatedThread running;
+    /** The application's thread that this is, or null for a thread of the engine. */
+    SimulatedThread resident;
     /** The simulated thread that occupies this thread, even while it is suspended, or null. */
     SimulatedThread mounted;
     /** The nesting depth of shared class initializers, which run once for all processes. */
@@ -53,15 +55,25 @@ public final class Carrier {
 
     /** Returns the carrier of a thread, or null. A thread that asks for its own waits while it is excluded. */
     static Carrier of(Thread thread) {
+        Carrier carrier = thread instanceof WorkerThread own ? own.worker.carrier : find(thread);
+        if (carrier != null && carrier.isExcluded) {
+            carrier.awaitAdmission();
+        }
+        return carrier;
+    }
+
+    private static Carrier find(Thread thread) {
         for (Entry entry = TABLE[index(thread)]; entry != null; entry = entry.next) {
             if (entry.carrier.thread == thread) {
-                if (entry.carrier.isExcluded) {
-                    entry.carrier.awaitAdmission();
-                }
                 return entry.carrier;
             }
         }
         return null;
+    }
+
+    /** Returns the thread whose stack the calling code uses. That is the current thread, except in a pool's worker. */
+    public static Thread ownerOfStack() {
+        return WorkerThread.ownerOfStack(Thread.currentThread());
     }
 
     /** Runs code on another thread, and meanwhile keeps this carrier's thread out of the simulation. */
@@ -76,9 +88,9 @@ public final class Carrier {
     }
 
     private void awaitAdmission() {
-        while (isExcluded && thread == Thread.currentThread()) {
+        while (isExcluded && thread == ownerOfStack()) {
             // The execution is aborted, so its interrupts no longer matter. They would keep the thread from parking.
-            RealThread.clearInterrupt(thread);
+            RealThread.clearInterrupt(Thread.currentThread());
             Memory.UNSAFE.park(false, 0);
         }
     }

@@ -140,11 +140,10 @@ public final class DeadlockDetector {
 
     /** Returns the thread that a thread waits for: the holder of a lock, or the target of a join. Null if unknown. */
     private SimulatedThread awaitedBy(SimulatedThread thread) {
-        return switch (thread.state) {
-            case BLOCKED -> runtime.locks.holder(thread.lock);
-            case WAITING -> joins(thread) ? SimulatedThread.on((Thread) thread.lock) : null;
-            default -> SimulatedThread.on(RealThread.ownerOf(thread.blocker));
-        };
+        if (thread.state == SimulatedThread.State.WAITING) {
+            return joins(thread) ? SimulatedThread.on((Thread) thread.lock) : null;
+        }
+        return thread.holderOfAwaitedLock();
     }
 
     /**
@@ -155,10 +154,10 @@ public final class DeadlockDetector {
         if (!(thread.lock instanceof Thread target)) {
             return false;
         }
-        if (target == thread.carrier.thread && !thread.process.isShutdownHook(target)) {
+        if (target == thread.thread && !thread.process.isShutdownHook(target)) {
             return false;
         }
-        return Frames.isJoining(thread.carrier.thread);
+        return Frames.isJoining(thread.thread);
     }
 
     /** Called when a pool may have become stuck. */

@@ -24,18 +24,20 @@ public final class JdkLockWait {
 
     /** Returns the wait of the code on an operating system's thread, unless no thread of its simulation blocks it. */
     public static Optional<JdkLockWait> of(Thread real) {
-        SimulatedThread blocked = SimulatedThread.on(ExecutionThreads.runningOn(real));
+        Carrier carrier = Carrier.of(ExecutionThreads.runningOn(real));
+        SimulatedThread blocked = carrier == null ? null : carrier.mounted;
         ThreadInfo info =
                 ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {real.threadId()}, true, false)[0];
         if (blocked == null || info == null) {
             return Optional.empty();
         }
-        return blocked.process.runtime.suspended.stream().filter(other -> blocks(other.carrier.thread, real, info))
+        return blocked.process.runtime.suspended.stream().filter(other -> blocks(other, real, info))
                 .findFirst().map(holder -> new JdkLockWait(blocked, holder, info.getLockedMonitors()));
     }
 
     /** A thread's report names the monitor and its owner only if the owner has an operating system's thread. */
-    private static boolean blocks(Thread holder, Thread waiter, ThreadInfo report) {
+    private static boolean blocks(SimulatedThread other, Thread waiter, ThreadInfo report) {
+        Thread holder = WorkerThread.isRelayed(other.thread) ? other.thread : other.carrier.thread;
         return Fibers.isSuspended(holder)
                 ? Fibers.blocks(holder, waiter)
                 : Fibers.hostOf(holder).threadId() == report.getLockOwnerId();

@@ -23,7 +23,7 @@ public final class Parking {
      * @param nanos the timeout in simulated time, or {@link SimulatedThread#FOREVER}
      */
     public static void park(SimulatedThread thread, long nanos) {
-        thread.blocker = LockSupport.getBlocker(thread.carrier.thread);
+        thread.blocker = LockSupport.getBlocker(thread.thread);
         if (isHeldOutside(thread)) {
             Memory.UNSAFE.park(false, FOREIGN_NANOS);
         } else if (!returnsAtOnce(thread, nanos)) {
@@ -65,6 +65,9 @@ public final class Parking {
                     SimulatedThread.on(((AbstractQueuedSynchronizer) thread.blocker).getFirstQueuedThread());
             return first == null || first == thread || first.process.runtime != thread.process.runtime;
         }
+        if (owner instanceof WorkerThread own && !own.isBusy()) {
+            return false;
+        }
         Carrier carrier = Carrier.of(owner);
         return carrier == null ? owner.isAlive() : carrier.home != thread.process.runtime;
     }
@@ -98,25 +101,13 @@ public final class Parking {
         }
     }
 
-    /** Records that the calling thread takes a JDK lock, or releases it if the owner is null. */
-    public static void recordOwner(Object lock, Thread owner) {
-        SimulatedThread thread = SimulatedThread.current();
-        if (thread == null) {
-            return;
-        }
-        if (owner == null) {
-            thread.real.released(lock);
-        } else {
-            thread.real.acquired(lock);
-        }
-    }
-
     /** Prevents engine and property code from blocking on a lock held by a suspended thread. */
     public static void requireFreeIfObserving(Object lock) {
         Carrier carrier = Carrier.current();
         if (carrier != null && carrier.running == null) {
             SimulatedThread holder = SimulatedThread.on(RealThread.ownerOf(lock));
-            if (holder != null && holder.carrier != carrier && holder.process.runtime == carrier.runtime) {
+            boolean isHeldByOther = holder != null && holder.thread != Thread.currentThread();
+            if (isHeldByOther && holder.process.runtime == carrier.runtime) {
                 throw new LockedStateException(holder.owner());
             }
         }

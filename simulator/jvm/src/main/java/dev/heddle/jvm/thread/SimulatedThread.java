@@ -53,10 +53,12 @@ public final class SimulatedThread {
     final ExecutorMembership executor = new ExecutorMembership();
     /** The objects whose intrinsic locks the thread has taken; it may have released some of them since. */
     final List<Object> locked = new ArrayList<>();
-    String name;
+    final String name;
+    /** The object that the application knows this thread by. */
+    final Thread thread;
     Carrier carrier;
     /** The pool of a worker, or null. */
-    WorkerPool pool;
+    final WorkerPool pool;
     /** True while a worker runs a submitted task. */
     private boolean inTask;
     State state = State.NEW;
@@ -99,9 +101,21 @@ public final class SimulatedThread {
     private Object attachment;
     private Timer timeout;
 
-    SimulatedThread(AbstractProcess process, String name) {
+    /** Creates the counterpart of a thread that the application starts. */
+    SimulatedThread(AbstractProcess process, Thread started) {
+        this.process = process;
+        name = started.getName();
+        pool = null;
+        thread = started;
+        membership = process.leftovers.newMembership();
+    }
+
+    /** Creates a worker. The pool is null for a worker that is not in one. */
+    SimulatedThread(AbstractProcess process, String name, WorkerPool pool) {
         this.process = process;
         this.name = name;
+        this.pool = pool;
+        thread = Unsimulated.call(() -> new WorkerThread(this));
         membership = process.leftovers.newMembership();
     }
 
@@ -117,10 +131,13 @@ public final class SimulatedThread {
         return thread == null ? null : thread.owner;
     }
 
-    /** Returns the simulated thread that occupies a real thread, or null. */
+    /** Returns the counterpart of a thread that the application has started or of a busy worker, otherwise null. */
     public static SimulatedThread on(Thread thread) {
+        if (thread instanceof WorkerThread own) {
+            return own.isBusy() ? own.worker : null;
+        }
         Carrier carrier = thread == null ? null : Carrier.of(thread);
-        return carrier == null ? null : carrier.mounted;
+        return carrier == null ? null : carrier.resident;
     }
 
     /** Returns the thread's name for reports. */
@@ -167,14 +184,14 @@ public final class SimulatedThread {
         return spinning;
     }
 
-    /** Returns the real thread that runs this thread's code, or that ran it last. */
+    /** Returns the object that the application knows this thread by. */
     public Thread realThread() {
-        return carrier.thread;
+        return thread;
     }
 
     /** Returns the stack of this suspended thread. */
     StackTraceElement[] stack() {
-        return carrier.thread.getStackTrace();
+        return thread.getStackTrace();
     }
 
     /** Returns the application's line at which this suspended thread waits, or else the thread's name. */
@@ -182,25 +199,35 @@ public final class SimulatedThread {
         return process.frames().siteIn(stack()).map(Note.Site::location).orElse(name);
     }
 
+    /** Returns the thread that holds the monitor or the JDK's lock for which this thread waits, or null. */
+    public SimulatedThread holderOfAwaitedLock() {
+        return state == State.BLOCKED ? process.runtime.locks.holder(lock) : on(RealThread.ownerOf(blocker));
+    }
+
+    /** Returns the monitor for which this thread waits, the object on which it is parked, or null. */
+    public Object awaitedObject() {
+        return lock != null ? lock : blocker;
+    }
+
     /** Describes the wait of this suspended thread. */
     BlockedJob asBlockedJob() {
         StackTraceElement[] stack = stack();
         CallStack calls = process.frames().callStackOf(() -> stack);
-        boolean awaitsWork = pool != null && !Frames.isInHandler(carrier.thread) && Frames.isIdleIn(calls.callee());
+        boolean awaitsWork = pool != null && !Frames.isInHandler(thread) && Frames.isIdleIn(calls.callee());
         String method = calls.methods().isEmpty() ? name : calls.methods().get(0);
         return new BlockedJob(owner.requireNode(), lineOfWait(), method, suspendedNanos, awaitsWork);
     }
 
     // ---- workers ----
 
-    /** Lets a worker run on the calling thread. */
-    void mount(Carrier on, Endpoint actor) {
+    /** Begins a job of this worker, whose thread must be the current one. */
+    void mount(Endpoint actor) {
         assert state == State.NEW || state == State.ENDED : "a worker runs one job at a time";
         owner = actor;
         state = State.RUNNING;
         membership.reassign();
         wasInterrupted = false;
-        real.borrow(on);
+        real.borrow();
         beginRunning();
     }
 
@@ -214,7 +241,7 @@ public final class SimulatedThread {
 
     /** Returns true for an application thread, and false for a worker. */
     public boolean isApplicationThread() {
-        return real.isApplicationThread();
+        return !(thread instanceof WorkerThread);
     }
 
     /** Returns the pool of a worker, or null. */
@@ -286,7 +313,7 @@ public final class SimulatedThread {
 
     /** Returns true if the thread that an exception ends belongs to an executor, which starts another when needed. */
     private boolean isInPool(Throwable thrown) {
-        if (executor.pool() != null || carrier.thread instanceof ForkJoinWorkerThread) {
+        if (executor.pool() != null || thread instanceof ForkJoinWorkerThread) {
             return true;
         }
         return Stream.of(thrown.getStackTrace())
@@ -546,7 +573,7 @@ public final class SimulatedThread {
     }
 
     private void suspend() {
-        assert carrier.thread == Thread.currentThread() : "a thread can suspend only itself";
+        assert thread == Thread.currentThread() : "a thread can suspend only itself";
         ThreadRuntime runtime = process.runtime;
         ClientRequest request = runtime.port.calls().request();
         // Leave the simulation first, so that the JDK's own locking below is not intercepted.
@@ -565,7 +592,7 @@ public final class SimulatedThread {
                 pool.release();
             }
             runtime.deadlocks.check(this);
-            runtime.world.threads().suspend(real);
+            WorkerThread.asOwnerOfStack(() -> runtime.world.threads().suspend(real));
         } finally {
             carrier.enter(runtime, this);
         }
@@ -616,7 +643,7 @@ public final class SimulatedThread {
      */
     void abandon() {
         leaveSuspension();
-        Unsimulated.run(() -> process.runtime.world.threads().visit(real));
+        Unsimulated.run(() -> WorkerThread.asOwnerOfStack(() -> process.runtime.world.threads().visit(real)));
     }
 
     private void leaveSuspension() {

@@ -5,6 +5,7 @@ import dev.heddle.harness.world.BlockedJob;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.thread.Fiber;
+import dev.heddle.jvm.fiber.CurrentThread;
 import dev.heddle.jvm.fiber.Fibers;
 import dev.heddle.jvm.fiber.ThreadInternals;
 import dev.heddle.jvm.rewriting.ObjectHeader;
@@ -60,7 +61,8 @@ public final class ThreadRuntime {
 
     /** Returns the classes for threads whose initializers look up JDK fields. */
     public static List<Class<?>> usersOfJdkFields() {
-        return List.of(Carrier.class, RealThread.class, ThreadInternals.class, Fibers.class);
+        return List.of(Carrier.class, RealThread.class, ThreadInternals.class, CurrentThread.class, WorkerThread.class,
+                Fibers.class);
     }
 
     /**
@@ -141,7 +143,7 @@ public final class ThreadRuntime {
         Thread thread = Thread.currentThread();
         Carrier known = Carrier.of(thread);
         Carrier carrier = known == null ? Carrier.add(thread, this) : known;
-        // Workers borrow whichever thread is idle, so all these threads must have the same identity hash.
+        // Observers run on whichever thread is idle, so all these threads must have the same identity hash.
         ObjectHeader.assignHash(thread, 1);
         ThreadRuntime outerRuntime = carrier.runtime;
         SimulatedThread outer = carrier.running;
@@ -166,7 +168,7 @@ public final class ThreadRuntime {
     /** Returns the pools' jobs and the shutdown hooks that wait without a timeout. */
     public List<BlockedJob> blockedJobs() {
         return suspended.stream().filter(SimulatedThread::waitsForever)
-                .filter(thread -> thread.pool != null || thread.process.isShutdownHook(thread.carrier.thread))
+                .filter(thread -> thread.pool != null || thread.process.isShutdownHook(thread.thread))
                 .filter(thread -> thread.owner() != null && thread.owner().node() != null)
                 .map(SimulatedThread::asBlockedJob).toList();
     }

@@ -3,7 +3,6 @@ package dev.heddle.jvm.thread;
 import dev.heddle.jvm.fiber.Fibers;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -19,32 +18,27 @@ public final class ThreadView {
 
     /** Returns true if a thread has been started, and its code has not ended. */
     public static boolean isAlive(Thread target) {
+        if (target instanceof WorkerThread own) {
+            return own.isKept() && own.worker.process.isAlive();
+        }
         SimulatedThread thread = Carrier.current() == null ? null : SimulatedThread.on(target);
         return thread == null ? target.isAlive() : thread.state != SimulatedThread.State.ENDED;
     }
 
-    /**
-     * Returns false for a worker that represents the main thread or the thread of a dispatcher. The threads that a
-     * worker creates inherit this value.
-     */
-    public static boolean isDaemon(Thread target) {
-        SimulatedThread thread = Carrier.current() == null ? null : SimulatedThread.on(target);
-        if (thread == null || thread.isApplicationThread()) {
-            return target.isDaemon();
-        }
-        return thread.pool != null && thread.pool.kind().style().hasDaemons();
-    }
-
     /** Returns true for a virtual thread, and for a worker that represents one. */
     public static boolean isVirtual(Thread target) {
-        SimulatedThread thread = Carrier.current() == null ? null : SimulatedThread.on(target);
-        if (thread == null || thread.isApplicationThread()) {
-            return target.isVirtual();
+        if (target instanceof WorkerThread own) {
+            return own.worker.pool != null && own.worker.pool.kind().style() == WorkerPool.Style.VIRTUAL;
         }
-        return thread.pool != null && thread.pool.kind().style() == WorkerPool.Style.VIRTUAL;
+        return target.isVirtual();
     }
 
-    /** Returns the state of a real thread that a simulated thread occupies. */
+    /** Returns a real id that no other thread has. */
+    public static long uniqueId(Thread target) {
+        return target instanceof WorkerThread own ? own.ownId : target.threadId();
+    }
+
+    /** Returns the state of a thread that has a {@linkplain SimulatedThread#on counterpart}. */
     public static Thread.State state(Thread target) {
         SimulatedThread thread = SimulatedThread.on(target);
         if (thread.spinning.isPausing()) {
@@ -58,8 +52,19 @@ public final class ThreadView {
         };
     }
 
-    /** Returns the stack of a suspended fiber. Uses no lambda, for the sake of {@link Parking}. */
-    public static StackTraceElement[] stackOfFiber(Thread target) {
+    /** Returns true for a suspended fiber and for another worker, whose stacks the JVM cannot tell. */
+    public static boolean hasHiddenStack(Thread target) {
+        if (target instanceof WorkerThread own) {
+            return own != Thread.currentThread() && !(own.isBusy() && WorkerThread.isRelayed(own));
+        }
+        return Fibers.isSuspended(target);
+    }
+
+    /** Returns a {@linkplain #hasHiddenStack hidden stack}. Uses no lambda, for the sake of {@link Parking}. */
+    public static StackTraceElement[] hiddenStack(Thread target) {
+        if (target instanceof WorkerThread own) {
+            return own.isBusy() ? WorkerThread.ownerOfStack(own).getStackTrace() : new StackTraceElement[0];
+        }
         return Unsimulated.call(new StackOfFiber(target));
     }
 
@@ -70,25 +75,9 @@ public final class ThreadView {
         }
     }
 
-    /** Returns the name of a thread. A worker has the name that a real pool thread would have. */
-    public static String name(Thread target) {
-        SimulatedThread thread = SimulatedThread.on(target);
-        return thread == null || thread.isApplicationThread() ? target.getName() : thread.name;
-    }
-
-    /** Renames a thread. A worker keeps the name, and not the real thread that it has borrowed. */
-    public static void rename(Thread target, String name) {
-        SimulatedThread thread = SimulatedThread.on(target);
-        if (thread == null || thread.isApplicationThread()) {
-            target.setName(name);
-        } else {
-            thread.name = Objects.requireNonNull(name, "name");
-        }
-    }
-
     /**
-     * Returns the busy workers sorted by name, followed by the application's threads in start order. An
-     * idle worker has no {@link Thread}, and the JDK lists no virtual thread. An observer sees only itself.
+     * Returns the busy workers sorted by name, followed by the application's threads in start order. The
+     * JDK lists no virtual thread. An observer sees only itself.
      */
     public static List<Thread> liveIn(AbstractProcess process) {
         SimulatedThread caller = SimulatedThread.current();
@@ -101,6 +90,6 @@ public final class ThreadView {
         // A worker may run nested inside another thread's code. Only the innermost one occupies the real thread.
         return Stream.concat(workers, process.threads.live())
                 .filter(thread -> thread.state != SimulatedThread.State.ENDED && thread.carrier.mounted == thread)
-                .map(thread -> thread.carrier.thread).filter(thread -> !isVirtual(thread)).toList();
+                .map(thread -> thread.thread).filter(thread -> !isVirtual(thread)).toList();
     }
 }

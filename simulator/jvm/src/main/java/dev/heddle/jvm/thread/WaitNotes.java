@@ -25,9 +25,7 @@ public final class WaitNotes {
             // This is how a server's main method ends.
             return;
         }
-        SimulatedThread holder = thread.state == SimulatedThread.State.BLOCKED
-                ? thread.process.runtime.locks.holder(thread.lock)
-                : SimulatedThread.on(RealThread.ownerOf(thread.blocker));
+        SimulatedThread holder = thread.holderOfAwaitedLock();
         boolean locked = holder != null && holder != thread && holder.owner() != null;
         notes.add(Note.Kind.WAIT, locked ? describeLockWait(thread, holder) : Clause.NONE, "", site);
         // A server that waits for work is merely idle. In a test, that wait may be the bug.

@@ -7,8 +7,8 @@ import java.util.Deque;
 import java.util.function.Supplier;
 
 /**
- * The interchangeable threads of a pool. They have no real threads of their own: a worker borrows the engine's thread,
- * and keeps it only while it is suspended.
+ * The interchangeable threads of a pool. They have no stacks of their own: a worker borrows the engine's, and keeps it
+ * only while it is suspended.
  */
 public final class Workers {
     /** The number of threads across which a pool rotates its work, even if one would be enough. */
@@ -47,25 +47,28 @@ public final class Workers {
         if (carrier == null || carrier.runtime != process.runtime) {
             return process.runtime.observe(() -> call(owner, code));
         }
-        return StackBottom.ofWorker(() -> {
-            SimulatedThread worker = borrow(carrier, owner);
+        SimulatedThread worker = next();
+        return threadOf(worker).runJob(carrier, () -> StackBottom.ofWorker(() -> {
+            worker.mount(owner);
             try {
                 return code.get();
             } finally {
                 giveBack(worker);
             }
-        });
+        }));
     }
 
-    private SimulatedThread borrow(Carrier carrier, Endpoint owner) {
+    private static WorkerThread threadOf(SimulatedThread worker) {
+        return (WorkerThread) worker.thread;
+    }
+
+    private SimulatedThread next() {
         SimulatedThread worker = nextIdle();
-        if (worker == null) {
-            count++;
-            worker = new SimulatedThread(process, pool == null && count == 1 ? name : name + "-" + count);
-            worker.pool = pool;
+        if (worker != null) {
+            return threadOf(worker).isKept() ? worker : new SimulatedThread(process, worker.name, pool);
         }
-        worker.mount(carrier, owner);
-        return worker;
+        count++;
+        return new SimulatedThread(process, pool == null && count == 1 ? name : name + "-" + count, pool);
     }
 
     /** Returns the worker that ran last or the one that has been idle longest, or null if a new one has to start. */
@@ -94,6 +97,9 @@ public final class Workers {
             // A virtual thread ends with its job, and so do its thread-local variables.
             if (pool == null || pool.kind().style() != WorkerPool.Style.VIRTUAL) {
                 idle.push(worker);
+            } else {
+                threadOf(worker).end();
+                process.runtime.locks.notifyWaiters(process.runtime, worker.thread, true);
             }
             assert idle.size() <= count : "a worker has been given back twice";
         }

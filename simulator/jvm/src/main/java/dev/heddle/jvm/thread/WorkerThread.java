@@ -1,0 +1,145 @@
+package dev.heddle.jvm.thread;
+
+import dev.heddle.jvm.fiber.CurrentThread;
+import dev.heddle.jvm.fiber.Fibers;
+import dev.heddle.jvm.fiber.ThreadInternals;
+import dev.heddle.jvm.rewriting.ObjectHeader;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link Thread} of one of a pool's {@link Workers}. It has no stack: the JVM takes it for the current thread while
+ * the worker runs on the stack of its lender, which is any thread of the execution. Meanwhile it has the lender's real
+ * id, so that the JVM and the engine see no change of thread. Applications see simulated ids.
+ *
+ * <p>A debugger cannot stop such a thread. With a debugger, the operating system starts it, and a {@link Relay} joins
+ * its stack to the lender's.
+ */
+final class WorkerThread extends Thread {
+    final SimulatedThread worker;
+    /** The real id that this thread has got at its creation. */
+    final long ownId = threadId();
+    private final @Nullable Relay relay;
+    private boolean isKept;
+
+    /** Must be called outside of any simulation. */
+    WorkerThread(SimulatedThread worker) {
+        super(null, null, worker.name, 0, false);
+        this.worker = worker;
+        setDaemon(worker.pool != null && worker.pool.kind().style().hasDaemons());
+        ObjectHeader.assignHash(this, worker.name.hashCode());
+        ThreadInternals.markAsWaiting(this);
+        isKept = true;
+        relay = Fibers.hasDebugger() ? new Relay(this, worker.process.runtime.world.threads()) : null;
+        if (relay != null) {
+            worker.process.startedWorkers.add(this);
+            ThreadInternals.start(this);
+        }
+    }
+
+    /** Returns the thread that has the turn for a thread: a busy worker's lender, or else the thread itself. */
+    static Thread ownerOfStack(Thread thread) {
+        return thread instanceof WorkerThread own && own.isBusy() ? own.worker.carrier.thread : thread;
+    }
+
+    /** Returns true for a worker that the operating system has started. */
+    static boolean isRelayed(Thread thread) {
+        return thread instanceof WorkerThread own && own.relay != null;
+    }
+
+    @Override
+    public void run() {
+        if (relay != null) {
+            relay.serve();
+        }
+    }
+
+    /** Returns true while the worker has a lender. */
+    boolean isBusy() {
+        return worker.carrier != null;
+    }
+
+    /** Returns true if the worker is busy, or its pool keeps it for another job. */
+    boolean isKept() {
+        return isKept;
+    }
+
+    /** Ends this thread, at the latest when its current job returns. */
+    void end() {
+        isKept = false;
+        ThreadInternals.markAsEnded(this);
+        if (relay != null) {
+            relay.close();
+            worker.process.startedWorkers.remove(this);
+        }
+    }
+
+    /** Runs a job of the worker on top of the calling code. */
+    <T extends @Nullable Object> @Nullable T runJob(Carrier lender, Supplier<T> job) {
+        // A job within the code of the same process is a part of that code.
+        boolean isNested = lender.mounted != null && lender.mounted.process == worker.process;
+        setContextClassLoader(isNested ? currentThread().getContextClassLoader() : worker.process.loader);
+        worker.carrier = lender;
+        try {
+            return relay == null ? runOnStackOf(lender.thread, job) : relay.call(() -> runOnOwnStack(job), null);
+        } finally {
+            worker.carrier = null;
+            RealThread.clearInterrupt(this);
+            if (relay != null && worker.process.node() == null) {
+                // The background process never ends, so nothing else would end this thread.
+                end();
+            }
+        }
+    }
+
+    private <T extends @Nullable Object> T runOnStackOf(Thread lender, Supplier<T> job) {
+        Thread outer = currentThread();
+        ThreadInternals.attach(this, lender);
+        // Only the end of a started thread frees these.
+        ThreadInternals.moveBuffers(outer, this);
+        try {
+            return CurrentThread.callAs(this, job);
+        } finally {
+            ThreadInternals.moveBuffers(this, outer);
+            ThreadInternals.detach(this);
+        }
+    }
+
+    private <T extends @Nullable Object> T runOnOwnStack(Supplier<T> job) {
+        try {
+            return job.get();
+        } finally {
+            // The caller goes on while this thread parks or ends, which must then be no part of the simulation.
+            worker.carrier = null;
+            RealThread.clearInterrupt(this);
+        }
+    }
+
+    /** Runs code that passes the turn on, and must therefore run as the {@linkplain #ownerOfStack lender}. */
+    static void asOwnerOfStack(Runnable code) {
+        if (!(currentThread() instanceof WorkerThread own)) {
+            code.run();
+        } else if (own.relay == null) {
+            own.runAsLender(code);
+        } else {
+            own.relay.call(() -> {
+                asOwnerOfStack(code);
+                return own;
+            }, own.worker.inWait ? own.worker.lock : null);
+        }
+    }
+
+    private void runAsLender(Runnable code) {
+        Thread lender = worker.carrier.thread;
+        ThreadInternals.detach(this);
+        try {
+            CurrentThread.callAs(lender, () -> {
+                code.run();
+                return lender;
+            });
+        } finally {
+            // The lender may go on with another host.
+            ThreadInternals.attach(this, lender);
+        }
+    }
+}
