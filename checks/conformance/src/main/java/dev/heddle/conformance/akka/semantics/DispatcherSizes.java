@@ -20,6 +20,8 @@ import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import dev.heddle.conformance.akka.Reactions;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -27,6 +29,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import scala.concurrent.Await;
 import scala.concurrent.duration.FiniteDuration;
 
@@ -220,5 +223,41 @@ final class DispatcherSizes {
     @Allows(value = "kept", config = PINNED)
     static Object pinnedActorKeepsThread(Host host) throws Exception {
         return threadLocalOfActor(host, "own");
+    }
+
+    /** Uses memory in a message handler that the previous handler has confined to its thread. */
+    @SuppressWarnings("MustBeClosedChecker") // Only the owner could close the arena, and no handler can choose it.
+    private static Object confinedMemoryOfActor(Host host, String dispatcher) throws Exception {
+        AtomicReference<MemorySegment> memory = new AtomicReference<>();
+        ActorRef actor = host.actor(props((context, message) -> {
+            if (memory.get() == null) {
+                memory.set(Arena.ofConfined().allocate(1));
+            }
+            reply(context, memory.get().isAccessibleBy(Thread.currentThread()) ? "usable" : "of another thread");
+        }).withDispatcher(dispatcher));
+        answer(actor, "first");
+        tell(host.actor((context, message) -> compute()), "occupy a thread");
+        return answer(actor, "second");
+    }
+
+    @Allows({"usable", "of another thread"})
+    static Object actorLosesConfinedMemory(Host host) throws Exception {
+        return confinedMemoryOfActor(host, Dispatchers.DefaultDispatcherId());
+    }
+
+    @Allows(value = "usable", config = PINNED)
+    static Object pinnedActorKeepsConfinedMemory(Host host) throws Exception {
+        return confinedMemoryOfActor(host, "own");
+    }
+
+    @Allows(value = "true true", config = PINNED)
+    static Object idleThreadStaysAlive(Host host) throws Exception {
+        CompletableFuture<Thread> seen = new CompletableFuture<>();
+        ActorRef actor = host.actor(props((context, message) -> {
+            seen.complete(Thread.currentThread());
+            reply(context, Thread.currentThread().getName());
+        }).withDispatcher("own"));
+        Object name = answer(actor, "name");
+        return seen.get().isAlive() + " " + seen.get().getName().equals(name);
     }
 }

@@ -15,6 +15,8 @@ import dev.heddle.conformance.Allows;
 import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import dev.heddle.conformance.akka.semantics.Races.Work;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -244,6 +246,37 @@ final class Waiting {
             Thread.yield();
         }
         return "passed";
+    }
+
+    @Allows("true true true")
+    static Object threadInfoNamesOwnerOfLock(Host host) throws Exception {
+        Object monitor = new Object();
+        Thread own = Thread.currentThread();
+        ThreadInfo info;
+        Thread blocked;
+        synchronized (monitor) {
+            blocked = start(() -> {
+                synchronized (monitor) {
+                    monitor.notifyAll();
+                }
+            });
+            do {
+                Thread.sleep(1);
+                info = ManagementFactory.getThreadMXBean().getThreadInfo(blocked.threadId());
+            } while (info.getThreadState() != Thread.State.BLOCKED
+                    || !info.getLockInfo().getClassName().equals(Object.class.getName()));
+        }
+        blocked.join();
+        return (info.getLockOwnerId() == own.threadId()) + " " + own.getName().equals(info.getLockOwnerName()) + " "
+                + (info.getLockInfo().getIdentityHashCode() == System.identityHashCode(monitor));
+    }
+
+    @Allows("true true")
+    static Object textOfThreadHasItsId(Host host) {
+        Thread own = Thread.currentThread();
+        Thread virtual = Thread.ofVirtual().name("poller").unstarted(() -> {});
+        return own.toString().startsWith("Thread[#" + own.threadId() + "," + own.getName() + ",") + " "
+                + virtual.toString().equals("VirtualThread[#" + virtual.threadId() + ",poller]/new");
     }
 
     @Allows("hello")
