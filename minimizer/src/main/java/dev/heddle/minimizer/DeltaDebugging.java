@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param size the number of adjacent events in a chunk
  */
 record DeltaDebugging(int size) implements Reduction {
-    private static final List<Matching> MATCHINGS = List.of(Matching.FIRST_OF_KIND, Matching.IN_TURN);
+    static final List<Matching> MATCHINGS = List.of(Matching.FIRST_OF_KIND, Matching.IN_TURN);
 
     /** Returns a reduction for each chunk size, from half of a schedule's events down to two or three. */
     static List<DeltaDebugging> halving(int events) {

@@ -53,7 +53,7 @@ public record Execution(
     }
 
     boolean hasLoad() {
-        return Load.in(events()).isPresent();
+        return simulated() && Load.in(events()).isPresent();
     }
 
     boolean simulated() {

@@ -34,6 +34,11 @@ public interface Experiment extends AutoCloseable {
         return List.of();
     }
 
+    /** Returns the number of steps in the last execution. */
+    default long steps() {
+        return 0;
+    }
+
     /** Returns the number of steps of the last candidate if it passed, and not just by ending early; otherwise 0. */
     default long passingSteps() {
         return 0;

@@ -1,5 +1,6 @@
 package dev.heddle.minimizer;
 
+import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>It runs on one thread, and counts steps instead of time, so its result depends only on its input.
  */
 public final class LocalSearch {
+    private static final double ANY_SIZE = Double.MAX_VALUE;
+
     private final Experiment experiment;
     /** The original violation. Matching is not transitive, since a missing stack trace matches any location. */
     private final Violation original;
@@ -37,10 +39,16 @@ public final class LocalSearch {
     private final Map<String, Execution> otherViolations = new LinkedHashMap<>();
     private volatile Execution best;
     private final AtomicLong replays = new AtomicLong();
+    /** The steps that all replays have really taken, with {@link Tuning#RESET_STEPS} for each. */
+    private long cost;
     private long attemptsWithoutGain;
     private long stepsWithoutGain;
     private long stepsUnderLoad;
     private int sizeAtLastGain;
+
+    private interface ReductionList {
+        List<Reduction> of(Execution execution, Set<Move> faults);
+    }
 
     LocalSearch(Experiment experiment, Execution start, MinimizerOptions options, BooleanSupplier cancelled) {
         this.experiment = experiment;
@@ -61,28 +69,37 @@ public final class LocalSearch {
         Header header = best.schedule().header();
         Rng rng = new Rng(header.seed());
         Mutations mutations = new Mutations(best.nodes(), options.faults(), rng);
-        Execution current = reduce(best, Reductions::of);
+        Execution current = reduce(best, Reductions::of, ANY_SIZE);
         long restarts = 0;
         long nextRestart = 0;
         for (long attempt = 0; mayGain(); attempt++, attemptsWithoutGain++) {
             Execution variant;
             if (options.afresh() && !best.simulated() && attempt > nextRestart) {
-                long before = replays.get();
+                long before = cost;
                 variant = restart(header, restarts++);
-                nextRestart = attempt + (replays.get() - before) * Tuning.MUTATIONS_PER_RESTART;
+                long costInMutations = Math.ceilDiv(cost - before, best.length() + Tuning.RESET_STEPS);
+                nextRestart = attempt + costInMutations * Tuning.MUTATIONS_PER_RESTART;
             } else {
-                variant = replay(mutations.next(current), current);
+                variant = mutate(mutations, current);
             }
             if (variant != null && drawAcceptance(variant, current, rng)) {
                 current = variant;
             }
         }
-        Execution result = best.isScript() ? best : reduce(best, Tidying::of);
+        Execution result = best.isScript() ? best : reduce(best, Tidying::of, ANY_SIZE);
         assert result.violation().sameSignature(original) : "minimizing has changed the violation";
         boolean oneMinimal = isOneMinimal();
         return new Minimized(start, result, replays.get(), 0, oneMinimal,
                 isExhausted() && !oneMinimal ? Minimized.Ending.STEPS : Minimized.Ending.DONE,
                 List.copyOf(otherViolations.values()), passed);
+    }
+
+    /** Replays a random variant. A gain often makes more events unnecessary, so it is reduced if that is cheap. */
+    private @Nullable Execution mutate(Mutations mutations, Execution current) {
+        int smallest = Size.total(best);
+        Execution variant = replay(mutations.next(current), current);
+        boolean hasGained = Size.total(best) < smallest;
+        return hasGained && !best.simulated() ? reduce(best, Reductions::of, ANY_SIZE) : variant;
     }
 
     /** Returns true if the search moves on to a variant. Some growth is allowed, to escape a local minimum. */
@@ -101,13 +118,13 @@ public final class LocalSearch {
     private @Nullable Execution restart(Header header, long number) {
         int fewer = Math.max(Tuning.MIN_CLUSTER, best.nodes().size() - (int) (number % 2));
         Execution other = judge(() -> experiment.runRandom(header.withNodes(Math.min(header.nodes(), fewer)), number));
-        return other == null ? null : reduce(other, Reductions::of);
+        return other == null ? null : reduce(other, Reductions::of, Size.total(best) * Tuning.MAX_RESTART_GROWTH);
     }
 
-    private List<Reduction> affordable(Execution current, Function<Execution, List<Reduction>> reductions) {
+    private List<Reduction> affordable(Execution current, ReductionList reductions) {
         boolean isExpensive = options.isExpensive(current);
         if (!current.isScript()) {
-            return isExpensive ? Reductions.essential(current) : reductions.apply(current);
+            return isExpensive ? Reductions.essential(current) : reductions.of(current, options.faults());
         }
         // The search has tried the smaller scripts of a stateless service, with restored rows instead of new starts.
         boolean wereTried = isExpensive && current.isStatelessScript();
@@ -118,8 +135,12 @@ public final class LocalSearch {
         return experiment.smaller(script.schedule()).stream().map(smaller -> Candidate.of(script, smaller.events()));
     }
 
-    /** Applies reductions until none of them finds a smaller execution. */
-    private Execution reduce(Execution start, Function<Execution, List<Reduction>> reductions) {
+    /**
+     * Applies reductions until none of them finds a smaller execution.
+     *
+     * @param promising the largest size at which they are repeated, because later passes gain little
+     */
+    private Execution reduce(Execution start, ReductionList reductions, double promising) {
         Execution current = start;
         Execution before;
         do {
@@ -132,7 +153,7 @@ public final class LocalSearch {
                     index = Math.min(index, current.events().size()) - 1;
                 }
             }
-        } while (current != before);
+        } while (current != before && Size.total(current) <= promising);
         if (Size.ORDER.compare(current, best) < 0) {
             best = current;
         }
@@ -181,6 +202,8 @@ public final class LocalSearch {
         } catch (UncontrolledException discarded) {
             // The original schedule is supported, so a candidate that is not is simply of no use.
             return null;
+        } finally {
+            cost += experiment.steps() + Tuning.RESET_STEPS;
         }
         if (result == null) {
             return null;
@@ -239,12 +262,10 @@ public final class LocalSearch {
 
     /** Returns the limit on attempts without improvement. A readable schedule is not worth a long wait. */
     private double patience() {
-        long length = best.events().size();
-        double attempts = options.effort() * Tuning.MUTATIONS * length * length * length;
-        if (options.isThorough() || Size.total(best) > Tuning.READABLE_SIZE) {
-            return attempts;
-        }
-        return Math.min(attempts, Tuning.READABLE_MUTATIONS * length);
+        double length = best.events().size();
+        int excess = Math.max(0, Size.total(best) - Tuning.READABLE_SIZE);
+        double worthwhile = length * (Tuning.READABLE_MUTATIONS + Tuning.EXCESS_MUTATIONS * excess * excess);
+        return options.effort() * Math.min(Tuning.MUTATIONS * length * length * length, worthwhile);
     }
 
     private boolean isOver() {

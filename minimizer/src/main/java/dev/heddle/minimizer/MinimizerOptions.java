@@ -19,9 +19,4 @@ public record MinimizerOptions(int effort, Set<Move> faults, boolean afresh, lon
     boolean isExpensive(Execution execution) {
         return execution.simulated() && execution.length() > effort * Tuning.EXPENSIVE_STEPS;
     }
-
-    /** Returns true if the shortest schedule is wanted, and not just a readable one. */
-    boolean isThorough() {
-        return effort > 1;
-    }
 }

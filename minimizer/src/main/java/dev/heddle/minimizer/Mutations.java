@@ -1,7 +1,6 @@
 package dev.heddle.minimizer;
 
 import dev.heddle.harness.inject.Move;
-import dev.heddle.harness.inject.fault.Reset;
 import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.run.replay.Renaming;
@@ -13,14 +12,12 @@ import dev.heddle.harness.schedule.event.Deliver;
 import dev.heddle.harness.schedule.event.Postpone;
 import dev.heddle.harness.support.random.Rng;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Random changes that help the minimizer escape a local minimum, in which no single event can be removed. All choices
@@ -37,7 +34,7 @@ record Mutations(List<String> cluster, Set<Move> faults, Rng rng) {
         }
         int index = rng.nextInt(current.events().size());
         List<Event> events = switch (rng.nextInt(3)) {
-            case 0 -> withoutEffects(current, index);
+            case 0 -> CausalReductions.withoutEffects(current, index);
             case 1 -> reassigned(current, index);
             default -> coin() ? inserted(current) : reordered(current, index);
         };
@@ -49,7 +46,7 @@ record Mutations(List<String> cluster, Set<Move> faults, Rng rng) {
 
     private List<Event> reordered(Execution current, int index) {
         if (coin()) {
-            return overtaking(current, index);
+            return new CausalReductions(faults).overtaking(current, index);
         }
         return Edits.moved(current.events(), index, rng.nextInt(current.events().size()));
     }
@@ -59,18 +56,6 @@ record Mutations(List<String> cluster, Set<Move> faults, Rng rng) {
             return Matching.IN_TURN;
         }
         return coin() ? Matching.FIRST_OF_KIND : any(Matching.SELECTIVE);
-    }
-
-    /** Removes an event and its causal successors, which would otherwise match later messages of the same kind. */
-    static List<Event> withoutEffects(Execution current, int index) {
-        Set<Integer> removed = new HashSet<>(Set.of(index));
-        for (int i = index + 1; i < current.steps().size(); i++) {
-            if (removed.contains(current.steps().get(i).cause())) {
-                removed.add(i);
-            }
-        }
-        boolean causesViolation = removed.contains(current.steps().size() - 1);
-        return Edits.without(current.events(), i -> causesViolation ? i == index : removed.contains(i));
     }
 
     /**
@@ -119,31 +104,6 @@ record Mutations(List<String> cluster, Set<Move> faults, Rng rng) {
     private List<String> allowedNodes(Execution current) {
         List<String> wider = cluster.stream().limit(current.nodes().size() + 1).toList();
         return wider.containsAll(current.nodes()) ? wider : current.nodes();
-    }
-
-    /** Replaces the deliveries that only drain the queue ahead of a message with a single connection reset. */
-    List<Event> overtaking(Execution current, int index) {
-        List<Event> events = new ArrayList<>(current.events());
-        int cause = current.steps().get(index).cause();
-        Reset reset = resetOf(events.get(index));
-        if (cause < 0 || reset == null) {
-            return events;
-        }
-        boolean isAllowed = EventShape.insertions(current.nodes(), faults).contains(List.of(reset));
-        if (!isAllowed) {
-            return events;
-        }
-        boolean removedAny = events.subList(cause, index).removeIf(event -> reset.equals(resetOf(event)));
-        if (removedAny) {
-            events.add(cause, reset);
-        }
-        return events;
-    }
-
-    private static @Nullable Reset resetOf(Event event) {
-        return event instanceof Deliver deliver
-                ? new Reset(Event.nodeOf(deliver.message().from()), deliver.message().receivingNode())
-                : null;
     }
 
     /** Inserts events that could have happened, and possibly removes an existing event. */

@@ -1,5 +1,6 @@
 package dev.heddle.minimizer;
 
+import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.fault.PartitionFault;
 import dev.heddle.harness.inject.phase.Boot;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -28,18 +30,24 @@ import java.util.stream.Stream;
 final class Reductions {
     private Reductions() {}
 
-    /** Returns the reductions for an execution, from the largest groups to single events. */
-    static List<Reduction> of(Execution execution) {
-        return of(execution, Reduction.ofWhole(Reductions::nodes), Reductions::milder);
+    /**
+     * Returns the reductions for an execution, from the largest groups to single events.
+     *
+     * @param faults the kinds of fault that may be inserted
+     */
+    static List<Reduction> of(Execution execution, Set<Move> faults) {
+        return of(execution, Reduction.ofWhole(Reductions::nodes), new CausalReductions(faults).all(),
+                Reductions::milder);
     }
 
     /** Returns the reductions for an expensive execution. They keep its nodes, and the severity of its faults. */
     static List<Reduction> essential(Execution execution) {
-        return of(execution, (current, index) -> Stream.empty(),
+        return of(execution, (current, index) -> Stream.empty(), List.of(),
                 (current, index) -> current.events().get(index).faultFree() ? milder(current, index) : Stream.empty());
     }
 
-    private static List<Reduction> of(Execution execution, Reduction fewerNodes, Reduction milderEvents) {
+    private static List<Reduction> of(
+            Execution execution, Reduction fewerNodes, List<Reduction> causal, Reduction milderEvents) {
         if (execution.hasLoad()) {
             return LoadReductions.ALL;
         }
@@ -47,6 +55,7 @@ final class Reductions {
                 Reductions::lastRounds, Reductions::rounds, Reductions::kind,
                 Reduction.ofWhole(Waits::longest), fewerNodes));
         all.addAll(DeltaDebugging.halving(execution.events().size()));
+        all.addAll(causal);
         all.addAll(List.of(Reductions::single, Reductions::earlier, milderEvents));
         return all;
     }

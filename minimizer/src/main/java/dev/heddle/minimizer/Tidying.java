@@ -1,5 +1,6 @@
 package dev.heddle.minimizer;
 
+import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.run.replay.Renaming;
 import dev.heddle.harness.schedule.Event;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -19,8 +21,8 @@ final class Tidying {
     private Tidying() {}
 
     /** Returns these reductions after all others, because a change of order or time can make an event unnecessary. */
-    static List<Reduction> of(Execution execution) {
-        List<Reduction> all = new ArrayList<>(Reductions.of(execution));
+    static List<Reduction> of(Execution execution, Set<Move> faults) {
+        List<Reduction> all = new ArrayList<>(Reductions.of(execution, faults));
         if (execution.hasLoad()) {
             all.add(Tidying::roundTime);
         } else {

@@ -6,6 +6,8 @@ import java.util.List;
 public final class Tuning {
     /** The cost of starting a system in simulated time, in steps. */
     static final long START_STEPS = 1_500;
+    /** The cost of resetting a system in asynchronous time, in steps. */
+    static final long RESET_STEPS = 12;
     /** In simulated time, an execution that costs more steps than this is expensive: a replay takes seconds. */
     public static final long EXPENSIVE_STEPS = 40_000;
     /** The maximum cost of one replay, and the step limit of a {@link Neighborhood} and of testing settings. */
@@ -24,14 +26,18 @@ public final class Tuning {
     static final double MUTATIONS = 0.5;
     /** The size up to which a schedule is readable. */
     static final int READABLE_SIZE = 20;
-    /** After a search, the limit on mutation attempts without improvement for each event of a readable schedule. */
+    /** The limit on mutation attempts without improvement for each event of a readable schedule. */
     static final int READABLE_MUTATIONS = 25;
+    /** In a longer schedule, that limit grows by this multiple of the square of the excess size. */
+    static final double EXCESS_MUTATIONS = 2.5;
     /** A mutation may grow the schedule to this multiple of the smallest size, plus one event. */
     static final double MAX_GROWTH = 1.1;
     /** The probability that a mutation which grows the schedule is kept. */
     static final double GROWTH_CHANCE = 0.3;
-    /** The number of mutations for each replay that is spent on new executions. */
-    static final int MUTATIONS_PER_RESTART = 3;
+    /** The ratio of the steps for mutations to those for new executions. */
+    static final int MUTATIONS_PER_RESTART = 2;
+    /** A new execution is given up if one pass of reductions leaves it larger than this multiple of the smallest. */
+    static final double MAX_RESTART_GROWTH = 1.2;
     /** The schedule size is divided by this number, rounding down, to give the minimum improvement that counts. */
     static final int GAIN_DIVISOR = 20;
     /** The factor by which {@code heddle minimize} multiplies the limits. */

@@ -129,7 +129,7 @@ class MinimizerLimitsTest {
     @Tag("long")
     void resultIsOneMinimalIfTheTimeLimitEndsTheMutations() {
         // Only a schedule that is too long to be readable spends most of its time on mutations.
-        List<Integer> needed = IntStream.rangeClosed(0, Tuning.READABLE_SIZE).mapToObj(i -> 7 * i).toList();
+        List<Integer> needed = IntStream.range(0, Tuning.READABLE_SIZE + 10).mapToObj(i -> 5 * i).toList();
         AtomicLong clock = new AtomicLong();
         Function<List<Event>, Violation> slow = events -> {
             clock.incrementAndGet();
@@ -169,6 +169,44 @@ class MinimizerLimitsTest {
         }
     }
 
+    /** An experiment whose random executions pass after many steps. */
+    private static final class SlowRestarts implements Experiment {
+        private final Fake fake = new Fake(left -> left.size() >= Tuning.READABLE_SIZE ? WANTED : null);
+        private long steps;
+        private int restarts;
+
+        @Override
+        public Execution run(Candidate candidate) {
+            steps = candidate.schedule().events().size();
+            return fake.run(candidate);
+        }
+
+        @Override
+        public Execution runRandom(Header header, long number) {
+            steps = 100 * Tuning.READABLE_SIZE;
+            restarts++;
+            return null;
+        }
+
+        @Override
+        public long steps() {
+            return steps;
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void longRandomExecutionsLeaveMostStepsToMutations() {
+        SlowRestarts experiment = new SlowRestarts();
+
+        new Minimizer(() -> experiment, new MinimizerOptions(1, Set.of(), true, NO_TIME_LIMIT), MinimizerListener.NONE)
+                .run(first(Tuning.READABLE_SIZE));
+
+        assertTrue(experiment.restarts > 0 && experiment.restarts < 10, experiment.restarts + " restarts");
+    }
+
     /** Returns the number of replays for a schedule that cannot shrink. */
     private static long replaysInVain(int length, int effort) {
         Minimized result = new Minimizer(() -> new Fake(left -> left.size() >= length ? WANTED : null),
@@ -181,7 +219,9 @@ class MinimizerLimitsTest {
     void aReadableScheduleGetsFewMutationsUnlessTheEffortIsHigh() {
         long readable = replaysInVain(Tuning.READABLE_SIZE, 1);
 
-        assertTrue(3 * readable < replaysInVain(Tuning.READABLE_SIZE + 1, 1), readable + " replays");
-        assertTrue(3 * readable < replaysInVain(Tuning.READABLE_SIZE, 2), readable + " replays");
+        assertTrue(3 * readable < replaysInVain(Tuning.READABLE_SIZE + 10, 1), readable + " replays");
+        long thorough = replaysInVain(Tuning.READABLE_SIZE, Tuning.THOROUGH_EFFORT);
+        assertTrue(3 * readable < thorough, readable + " and " + thorough + " replays");
+        assertTrue(thorough <= Tuning.THOROUGH_EFFORT * readable, readable + " and " + thorough + " replays");
     }
 }

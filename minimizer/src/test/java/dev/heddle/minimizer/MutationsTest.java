@@ -3,13 +3,10 @@ package dev.heddle.minimizer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.inject.fault.Faults;
-import dev.heddle.harness.inject.fault.Reset;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.support.random.Rng;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,22 +34,6 @@ class MutationsTest {
         Execution start = ReductionsTest.EXPLANATION;
         return IntStream.range(0, 1000).mapToObj(i -> mutations.reassigned(start, i % start.events().size()))
                 .map(events -> ReductionsTest.lines(Candidate.of(start, events)));
-    }
-
-    @Test
-    void anEventIsRemovedWithItsEffects() {
-        Execution start = ReductionsTest.execution("fire n1 T #1 @n1", "deliver n1 -> n2 A #1 @n2 <0", "crash n2");
-        assertEquals(start.events().subList(2, 3), Mutations.withoutEffects(start, 0));
-    }
-
-    @Test
-    void aResetReplacesEarlierDeliveriesIfResetsAreAllowed() {
-        Execution start = ReductionsTest.execution("fire n1 T #1 @n1", "fire n1 T #2 @n1",
-                "deliver n1 -> n2 A #1 @n2 <0", "deliver n1 -> n2 B #1 @n2 <1");
-        Mutations allowed = new Mutations(start.nodes(), Faults.moves(Set.of(Reset.KIND), Map.of()), new Rng(1));
-        assertEquals("fire n1 T #1; reset n1 -> n2; fire n1 T #2; deliver n1 -> n2 B #1",
-                ReductionsTest.lines(Candidate.of(start, allowed.overtaking(start, 3))));
-        assertEquals(start.events(), new Mutations(start.nodes(), Set.of(), new Rng(1)).overtaking(start, 3));
     }
 
     private static void contains(Set<String> texts, String text, String who) {

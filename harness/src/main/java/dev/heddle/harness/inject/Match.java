@@ -22,9 +22,9 @@ import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.Task;
 import dev.heddle.harness.world.delivery.Timer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rule for matching an event to a pending message, timer or task. */
@@ -73,9 +73,10 @@ public enum Match {
     /** Returns the message, timer or task of a delivery, or null if it cannot be delivered now. */
     public @Nullable Pending pending(Handover handover, World world) {
         if (handover instanceof Fire fire) {
-            return pick(Stream.concat(world.ready().stream(), world.armed().stream())
-                    .filter(item -> item instanceof Timer && item.receiver().name().equals(fire.owner())).toList(),
-                    fire.timer(), fire.occurrence());
+            List<Pending> timers = new ArrayList<>(world.ready());
+            timers.addAll(world.armed());
+            timers.removeIf(item -> !(item instanceof Timer && item.receiver().name().equals(fire.owner())));
+            return pick(timers, fire.timer(), fire.occurrence());
         } else if (handover instanceof Run run) {
             return pick(
                     matching(world.ready(), item -> item instanceof Task && item.receiver().name().equals(run.owner())),

@@ -116,6 +116,7 @@ public final class EngineExperiment implements Experiment {
     public @Nullable Execution run(Candidate candidate) {
         Schedule schedule = candidate.schedule();
         replay = new GuidedReplay(candidate);
+        causes.clear();
         passingSteps = 0;
         hookError = Optional.empty();
         if (schedule.isScript()) {
@@ -211,6 +212,11 @@ public final class EngineExperiment implements Experiment {
     }
 
     @Override
+    public long steps() {
+        return causes.size();
+    }
+
+    @Override
     public long passingSteps() {
         return passingSteps;
     }
@@ -222,6 +228,7 @@ public final class EngineExperiment implements Experiment {
 
     @Override
     public @Nullable Execution runRandom(Header header, long number) {
+        causes.clear();
         Optional<Coordinator> coordinator = coordinator(header.nodes());
         if (coordinator.isEmpty()) {
             return null;
