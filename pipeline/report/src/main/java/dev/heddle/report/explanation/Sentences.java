@@ -2,6 +2,7 @@ package dev.heddle.report.explanation;
 
 import static dev.heddle.report.explanation.ShortForms.brief;
 import static dev.heddle.report.explanation.ShortForms.duration;
+import static dev.heddle.report.explanation.ShortForms.examined;
 import static dev.heddle.report.explanation.ShortForms.isMachinery;
 import static dev.heddle.report.explanation.ShortForms.plain;
 
@@ -102,7 +103,7 @@ public final class Sentences {
                 .collect(Collectors.groupingBy(location -> location, Collectors.counting()));
         fields = new MessageFields(execution.record().messages().stream().map(ExecutionRecord.Message::delivery)
                 .filter(sent -> sent instanceof Deliver && !execution.traits(sent).internal())
-                .map(sent -> ((Deliver) sent).message().text()), violation.evidence());
+                .map(sent -> examined(((Deliver) sent).message().text())), violation.evidence());
         IntStream.range(0, execution.size()).forEach(step -> all.add(describe(step)));
         end = execution.end(violation);
         steps().filter(step -> step <= end).boxed().collect(Collectors.groupingBy(this::template))
@@ -214,7 +215,7 @@ public final class Sentences {
         }
         Handover handover = EventShape.handover(execution.event(step));
         if (handover instanceof Deliver deliver) {
-            return plain(deliver.message().text());
+            return plain(examined(deliver.message().text()));
         }
         if (handover instanceof Fire fire) {
             return fire.timer();
@@ -515,8 +516,8 @@ public final class Sentences {
     private static Optional<String> nameOfExchange(Event hit, Event fault) {
         if (hit instanceof Deliver deliver) {
             Event.Envelope message = deliver.message();
-            return Optional.of("'" + brief(plain(message.text())) + "' from " + Event.nodeOf(message.from()) + " to "
-                    + message.receivingNode());
+            return Optional.of("'" + brief(plain(examined(message.text()))) + "' from "
+                    + Event.nodeOf(message.from()) + " to " + message.receivingNode());
         }
         if (hit instanceof Run run) {
             String ends = Stream.concat(fault.nodes().stream(), Stream.of(Event.nodeOf(run.owner()))).distinct()
@@ -569,7 +570,7 @@ public final class Sentences {
         if (SessionPlan.parse(deliver.message().text()).isPresent()) {
             return "";
         }
-        String text = Excerpt.of(fields.shorten(plain(deliver.message().text())), MAX_RECEIVED_LENGTH);
+        String text = Excerpt.of(fields.shorten(plain(examined(deliver.message().text()))), MAX_RECEIVED_LENGTH);
         if (text.equals("AsyncInput")) {
             return "";
         }

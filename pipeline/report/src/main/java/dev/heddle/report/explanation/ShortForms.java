@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 /** The short forms in which explanations show names, messages and durations. */
 public final class ShortForms {
     private static final int MAX_SENT_LENGTH = 60;
+    private static final int MAX_EXAMINED_LENGTH = 4_000;
     private static final long SECOND_NANOS = 1_000_000_000;
     private static final long MILLISECOND_NANOS = 1_000_000;
     private static final long MICROSECOND_NANOS = 1_000;
@@ -90,6 +91,12 @@ public final class ShortForms {
             return 50 * MILLISECOND_NANOS;
         }
         return nanos >= MILLISECOND_NANOS ? MILLISECOND_NANOS : MICROSECOND_NANOS;
+    }
+
+    /** Returns the part of a message that explanations examine. It is far more than they show; a hash ends it. */
+    static String examined(String message) {
+        return message.length() <= MAX_EXAMINED_LENGTH ? message
+                : message.substring(0, MAX_EXAMINED_LENGTH) + "…" + Integer.toUnsignedString(message.hashCode());
     }
 
     /** Returns a string on one line, with packages removed and addresses replaced by node names. */
