@@ -16,6 +16,8 @@ final class IntrinsicLocks {
 
     /** The suspended threads that hold locks. */
     private final List<SimulatedThread> holders = new ArrayList<>();
+    /** The suspended threads that need a lock or wait on one, in the order in which they were suspended. */
+    private final List<SimulatedThread> dependents = new ArrayList<>();
 
     /** Called before a thread takes a lock. Returns when the lock is free. */
     void enter(SimulatedThread thread, Object lock) {
@@ -55,7 +57,7 @@ final class IntrinsicLocks {
     /** Wakes all threads waiting on an object, or an arbitrary one of them, and returns them. */
     List<SimulatedThread> notifyWaiters(ThreadRuntime runtime, Object lock, boolean all) {
         List<SimulatedThread> waiters = new ArrayList<>();
-        for (SimulatedThread thread : runtime.suspended) {
+        for (SimulatedThread thread : dependents) {
             if (thread.state == SimulatedThread.State.WAITING && thread.lock == lock) {
                 waiters.add(thread);
             }
@@ -88,24 +90,30 @@ final class IntrinsicLocks {
         if (!thread.locked.isEmpty()) {
             holders.add(thread);
         }
-        wakeBlocked(thread.process.runtime);
+        wakeBlocked();
+        if (thread.lock != null) {
+            dependents.add(thread);
+        }
     }
 
     void resumed(SimulatedThread thread) {
         holders.remove(thread);
+        if (thread.lock != null) {
+            dependents.remove(thread);
+        }
     }
 
     /** Called when a thread's code has finished. */
     void ended(SimulatedThread thread) {
         if (!thread.locked.isEmpty()) {
             thread.locked.clear();
-            wakeBlocked(thread.process.runtime);
+            wakeBlocked();
         }
     }
 
-    private void wakeBlocked(ThreadRuntime runtime) {
-        for (int i = 0; i < runtime.suspended.size(); i++) {
-            SimulatedThread thread = runtime.suspended.get(i);
+    private void wakeBlocked() {
+        for (int i = 0; i < dependents.size(); i++) {
+            SimulatedThread thread = dependents.get(i);
             if (thread.state == SimulatedThread.State.BLOCKED && holder(thread.lock) == null) {
                 thread.wake();
             }
