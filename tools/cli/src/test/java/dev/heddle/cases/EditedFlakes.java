@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
@@ -161,6 +162,39 @@ public final class EditedFlakes {
         @Override
         boolean isFixed() {
             return true;
+        }
+    }
+
+    /** An update that gives up after five conflicts, in threads that come after two others. */
+    static final class LateThreads {
+        private static final Logger LOG = Logger.getLogger("edited");
+
+        private final AtomicInteger stock = new AtomicInteger();
+
+        @Test
+        void givesUp() throws InterruptedException {
+            start(() -> new AtomicInteger().incrementAndGet());
+            start(() -> new AtomicInteger().incrementAndGet());
+            for (Thread thread : List.of(start(this::restock), start(this::count))) {
+                thread.join();
+            }
+            assertEquals(120, stock.get());
+        }
+
+        private void restock() {
+            for (int attempt = 0; attempt < 5; attempt++) {
+                int seen = stock.get();
+                LOG.fine("restocking");
+                if (stock.compareAndSet(seen, seen + 100)) {
+                    return;
+                }
+            }
+        }
+
+        private void count() {
+            for (int i = 0; i < 20; i++) {
+                stock.incrementAndGet();
+            }
         }
     }
 

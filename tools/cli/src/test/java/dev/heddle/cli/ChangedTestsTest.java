@@ -108,6 +108,32 @@ class ChangedTestsTest {
     }
 
     @Test
+    void preemptionsThatNameOnlyLinesAreFoundAfterTheirThreadsAndLinesHaveAllChanged() throws IOException {
+        String schedule = """
+                heddle-schedule 2
+                target: test:%sLateThreads#givesUp
+                nodes: 1
+                network: fifo
+                seed: 1
+                timing: simulated
+                violation: test-passes AssertionFailedError@EditedFlakes.java:41
+
+                at 0s preempt test/Thread-0 at EditedFlakes.java:31
+                at 0s preempt test/Thread-1 at EditedFlakes.java:38 #2
+                at 0s preempt test/Thread-0 at EditedFlakes.java:31 #2
+                at 0s preempt test/Thread-1 at EditedFlakes.java:38 #3
+                at 0s preempt test/Thread-0 at EditedFlakes.java:31 #3
+                at 0s preempt test/Thread-1 at EditedFlakes.java:38 #4
+                at 0s preempt test/Thread-0 at EditedFlakes.java:31 #4
+                at 0s preempt test/Thread-1 at EditedFlakes.java:38 #5
+                at 0s preempt test/Thread-0 at EditedFlakes.java:31 #5
+                at 1000000s end
+                """.formatted(CASES);
+
+        test(ExitCode.VIOLATION, "--schedule", keep(schedule).toString());
+    }
+
+    @Test
     void aRewriteOfTheRegressionSchedulesKeepsTheFailureAndTheComments() throws IOException {
         String outdated = schedule(RACE, "After") + "# ticket 12\n";
         Path file = keep(outdated);

@@ -5,6 +5,7 @@ import dev.heddle.harness.schedule.event.Postpone;
 import dev.heddle.harness.schedule.event.StepId;
 import dev.heddle.harness.support.random.Rng;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,13 +14,15 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The variants of an existing test's schedule, in the order in which a {@link NearbySearch} runs them.
  *
  * <p>An edit can change four things: the numbers in the names of threads, the operation of a preemption, the step of a
  * postponement, and the delay that a race needs. The first variant has the most likely choice for each. Then, in
- * rounds, one variant for each takes its next choice and keeps all else, and one variant draws all four.
+ * rounds, one variant for each takes its next choice and keeps all else, and one variant draws all four. The names
+ * under which the most preemptions have hit count as the most likely.
  */
 final class DeviationVariants {
     /** The times by which the first rounds lengthen the delays: from a few steps to the longest stall. */
@@ -39,6 +42,11 @@ final class DeviationVariants {
     private int round;
     private List<DeviationList> namings = List.of();
     private int rankedOwners = -1;
+    /** The highest number of preemptions that have hit in one execution, for each naming that has run. */
+    private final Map<DeviationList, Long> hits = new HashMap<>();
+    /** The number of other operations that each naming has been tried with. */
+    private final Map<DeviationList, Integer> operations = new HashMap<>();
+    private @Nullable DeviationList lastNaming;
 
     DeviationVariants(Schedule saved, PreemptionSites sites, StepSites steps, Rng rng) {
         this.sites = sites;
@@ -48,7 +56,7 @@ final class DeviationVariants {
         seed = saved.header().seed();
         // The default schedule shows the steps that the deviations prevent, and the threads that can end.
         pending.add(() -> new Variant(seed, recorded.events().stream().filter(one -> one.event().last()).toList()));
-        pending.add(() -> variant(0, 0, 0));
+        pending.add(() -> variant(named(0), 0, 0));
     }
 
     /** Moves each preemption to the operation that it names. */
@@ -74,26 +82,38 @@ final class DeviationVariants {
         }
     }
 
+    /** Records how many preemptions of the last variant have hit an operation. */
+    void recordHits(long count) {
+        if (lastNaming != null) {
+            hits.merge(lastNaming, count, Math::max);
+        }
+    }
+
     private void beginRound() {
         int rank = ++round;
-        pending.add(() -> variant(rank, 0, 0));
-        for (int i = 1; i <= OPERATIONS_PER_ROUND; i++) {
-            int operation = (rank - 1) * OPERATIONS_PER_ROUND + i;
-            pending.add(() -> variant(0, operation, 0));
+        pending.add(() -> variant(pick(namings(), rank), 0, 0));
+        for (int i = 0; i < OPERATIONS_PER_ROUND; i++) {
+            pending.add(() -> withNextOperation(named(0)));
         }
         // The code that starts another thread has usually moved some lines too.
-        pending.add(() -> variant(1, rank, 0));
-        pending.add(() -> variant(0, 0, rank));
+        pending.add(() -> withNextOperation(named(1)));
+        pending.add(() -> variant(named(0), 0, rank));
         if (rank <= LONGER_MICROS.size()) {
+            int micros = LONGER_MICROS.get(rank - 1);
             pending.add(() -> new Variant(seed,
-                    new DeviationList(variant(0, 0, 0).events()).longerBy(LONGER_MICROS.get(rank - 1)).events()));
+                    new DeviationList(variant(named(0), 0, 0).events()).longerBy(micros).events()));
         }
         pending.add(this::random);
     }
 
+    private Variant withNextOperation(DeviationList naming) {
+        return variant(naming, operations.merge(naming, 1, Integer::sum), 0);
+    }
+
     /** Returns the variant with the given alternatives, of which 0 is the most likely. */
-    private Variant variant(int naming, int operation, int step) {
-        DeviationList preempting = aimed(named(naming), (seen, leaders) -> seen.alternative(leaders, operation));
+    private Variant variant(DeviationList naming, int operation, int step) {
+        lastNaming = naming;
+        DeviationList preempting = aimed(naming, (seen, leaders) -> seen.alternative(leaders, operation));
         List<StepId> named = preempting.steps();
         Map<StepId, StepId> chosen = new HashMap<>();
         for (int i = 0; i < named.size(); i++) {
@@ -105,7 +125,8 @@ final class DeviationVariants {
     }
 
     private Variant random() {
-        DeviationList preempting = aimed(named(randomRank()), (seen, leaders) -> seen.random(leaders, rng));
+        lastNaming = named(randomRank());
+        DeviationList preempting = aimed(lastNaming, (seen, leaders) -> seen.random(leaders, rng));
         List<StepId> named = preempting.steps();
         // If each of many steps changed, hardly any variant would be near the schedule.
         DeviationList varied = preempting.withSteps(own -> {
@@ -139,12 +160,18 @@ final class DeviationVariants {
 
     /** Returns the deviations under the names with the given rank, or under the most likely if there are no more. */
     private DeviationList named(int rank) {
+        Comparator<DeviationList> byHits = Comparator.comparing(naming -> hits.getOrDefault(naming, 0L));
+        return pick(namings().stream().sorted(byHits.reversed()).toList(), rank);
+    }
+
+    /** Returns the deviations under all names, ranked by the names alone. */
+    private List<DeviationList> namings() {
         // Ranking takes long for many threads, and only a new thread can change it.
         if (rankedOwners != steps.owners().size()) {
             rankedOwners = steps.owners().size();
             namings = new OwnerNamings(steps.owners()).of(recorded);
         }
-        return pick(namings, rank);
+        return namings;
     }
 
     /** Returns the first candidate if there is none with the given rank. */

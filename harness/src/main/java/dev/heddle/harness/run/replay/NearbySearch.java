@@ -113,7 +113,9 @@ public final class NearbySearch {
         // Keep the recorded thread names unless a violation confirms the new ones.
         followed = followed.filter(execution -> variants.hasRecordedOwners(execution.attempted()));
         while (varies && mayGoOn()) {
-            runOnce(variants.next(), FollowerStyle.eventForEvent(true));
+            PreemptionSites.Observer observer = sites.newObserver();
+            runOnce(variants.next(), FollowerStyle.eventForEvent(true), observer);
+            variants.recordHits(observer.hitCount());
         }
     }
 
@@ -197,20 +199,18 @@ public final class NearbySearch {
 
     /** Runs a variant, and runs it again if a fault has to move to the call that it names. */
     private NearbyExecution runAtCalls(Variant variant, FollowerStyle style) {
-        NearbyExecution first = runOnce(variant, style);
+        NearbyExecution first = runOnce(variant, style, sites.newObserver());
         if (Retiming.namedFaults(saved).isEmpty()) {
             return first;
         }
-        return executions.withFaultsAtCalls(first, sites.newObserver()).map(moved -> runOnce(moved, style))
-                .orElse(first);
+        return executions.withFaultsAtCalls(first, sites.newObserver())
+                .map(moved -> runOnce(moved, style, sites.newObserver())).orElse(first);
     }
 
-    private NearbyExecution runOnce(Variant variant, FollowerStyle style) {
+    private NearbyExecution runOnce(Variant variant, FollowerStyle style, PreemptionSites.Observer observer) {
         Follower follower = isTimed()
-                ? new TimedFollower(variant.events(), sites.newObserver(), style,
-                        rng.chance(style.earlyStepProbability()))
-                : new StepFollower(variant.events(), sites.newObserver(), style, rng.fork(),
-                        StepFollower.Listener.NONE);
+                ? new TimedFollower(variant.events(), observer, style, rng.chance(style.earlyStepProbability()))
+                : new StepFollower(variant.events(), observer, style, rng.fork(), StepFollower.Listener.NONE);
         NearbyExecution execution = executions.follow(variant, follower);
         executions.consider(execution);
         return execution;

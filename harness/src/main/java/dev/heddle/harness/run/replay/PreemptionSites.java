@@ -83,6 +83,10 @@ final class PreemptionSites {
             return state.occurrences >= state.event.occurrence();
         }
 
+        long hitCount() {
+            return planned.keySet().stream().filter(this::hasHit).count();
+        }
+
         /** Returns a preemption with the name of the actor or thread that it has hit, if it has hit any. */
         Preempt asHappened(int number) {
             return Objects.requireNonNull(planned.get(number)).asHappened;
