@@ -11,8 +11,13 @@ import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.jvm.thread.WorkerPool;
+import java.io.IOException;
+import java.net.ServerSocket;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -46,6 +51,38 @@ class WorkerThreadTest {
                     }));
             worker.join().join();
             note(worker.join().isAlive());
+        }));
+    }
+
+    @Test
+    void aTaskOfTheCommonPoolRunsOnAForkJoinWorkerAndCanFork() {
+        assertEquals("true", transcript(() -> {
+            CompletableFuture<Boolean> forked = new CompletableFuture<>();
+            ForkJoinPool.commonPool().execute(() -> {
+                boolean isWorker = Thread.currentThread() instanceof ForkJoinWorkerThread worker
+                        && worker.getPool() == ForkJoinPool.commonPool();
+                // Nobody joins this task, so another thread has to find it.
+                ForkJoinTask<?> unused = ForkJoinTask.adapt(() -> forked.complete(isWorker)).fork();
+            });
+            note(forked.join());
+        }));
+    }
+
+    @Test
+    void anInterruptClosesTheSocketOfAVirtualWorker() {
+        assertEquals("Closed by interrupt", transcript(() -> {
+            CompletableFuture<String> outcome = new CompletableFuture<>();
+            new Pool(SimulatedProcess.current(), new WorkerPool.Kind("virtual", 1, WorkerPool.Style.VIRTUAL))
+                    .execute(() -> {
+                        try (ServerSocket server = new ServerSocket(0)) {
+                            server.setSoTimeout(1_000);
+                            Thread.currentThread().interrupt();
+                            server.accept().close();
+                        } catch (IOException e) {
+                            outcome.complete(e.getMessage());
+                        }
+                    });
+            note(outcome.join());
         }));
     }
 

@@ -48,20 +48,6 @@ public final class PoolCalls {
         return thread == null ? real : CommonPool.of(SimulatedProcess.of(thread));
     }
 
-    public static boolean runsPlainTask() {
-        return CommonPool.runsPlainTask();
-    }
-
-    @Intercept.Body(value = "java.util.concurrent.ForkJoinTask.inForkJoinPool", when = "runsPlainTask")
-    public static boolean isInPool() {
-        return true;
-    }
-
-    @Intercept.Body(value = "java.util.concurrent.ForkJoinTask.getPool", when = "runsPlainTask")
-    public static ForkJoinPool poolOfTask() {
-        return CommonPool.of(SimulatedProcess.current());
-    }
-
     /** Returns the number of parts into which a parallel stream is split. */
     @Intercept.Read("java.util.stream.AbstractTask.LEAF_TARGET")
     public static int leafTarget(int real) {

@@ -21,6 +21,7 @@ import dev.heddle.jvm.thread.AbstractProcess;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.jvm.thread.Spinning;
+import dev.heddle.jvm.thread.ThreadView;
 import dev.heddle.jvm.thread.ThreadWaits;
 import dev.heddle.jvm.thread.Unsimulated;
 import java.lang.invoke.CallSite;
@@ -141,6 +142,11 @@ public final class Instructions {
     /** Called before one of the JDK's tables hashes a key. Returns the object to hash; see {@link ClassKeys}. */
     public static Object hashedFor(Object key, Object table) {
         return key instanceof Class<?> type ? ClassKeys.hashedFor(type, table) : key;
+    }
+
+    /** Replaces the JDK's test for a thread of a fork-join pool. */
+    public static boolean hasWorkQueue(Object thread) {
+        return ThreadView.hasWorkQueue(thread);
     }
 
     /** Called before any use of a class that may have per-process static fields. */

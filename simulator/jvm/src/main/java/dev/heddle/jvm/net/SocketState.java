@@ -1,6 +1,7 @@
 package dev.heddle.jvm.net;
 
 import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.jvm.thread.ThreadView;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -74,14 +75,23 @@ class SocketState {
      * @throws Interrupted if the caller is a virtual thread, and is interrupted. Other threads ignore interrupts.
      */
     void awaitOrThrow(BooleanSupplier condition, int millis, String operation) throws IOException {
-        if (Thread.currentThread().isVirtual()) {
+        if (ThreadView.isVirtual(Thread.currentThread())) {
             if (!await(condition, millis)) {
-                throw Thread.currentThread().isInterrupted() ? new Interrupted() : timeout(operation, millis);
+                throw Thread.currentThread().isInterrupted() ? interrupted() : timeout(operation, millis);
             }
             requireOpen();
         } else {
             awaitUninterruptibly(condition, millis, operation);
         }
+    }
+
+    private IOException interrupted() {
+        if (Thread.currentThread().isVirtual()) {
+            return new Interrupted();
+        }
+        // The JDK does not take the worker of a virtual dispatcher for a virtual thread, and would close nothing.
+        close();
+        return new Interrupted().asClosed();
     }
 
     /** The exception after which the JDK's sockets close themselves in a read, a write or an accept. */

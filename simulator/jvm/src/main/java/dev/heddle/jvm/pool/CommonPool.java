@@ -95,12 +95,6 @@ public final class CommonPool extends ForkJoinPool {
         }
     }
 
-    /** Returns true if the calling thread runs a plain task of a common pool. */
-    public static boolean runsPlainTask() {
-        SimulatedThread caller = SimulatedThread.current();
-        return caller != null && caller.pool() != null && caller.pool().kind().style() == WorkerPool.Style.COMMON;
-    }
-
     @Override
     public boolean isQuiescent() {
         return plainTasksOfOthers() == 0 && super.isQuiescent();

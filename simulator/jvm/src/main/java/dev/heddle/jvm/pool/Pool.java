@@ -16,6 +16,8 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A pool with a fixed number of threads. Jobs get a thread in arrival order, and the engine chooses among
@@ -44,6 +46,11 @@ public final class Pool implements Executor, WorkerPool {
     @Override
     public Kind kind() {
         return kind;
+    }
+
+    @Override
+    public @Nullable ForkJoinPool commonPool() {
+        return kind.style() == Style.COMMON ? CommonPool.of(process) : null;
     }
 
     SimulatedProcess process() {

@@ -16,9 +16,14 @@ import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
 
 /** The transformation that intercepts the calls and reads in a method, and makes its locks known to the simulation. */
 final class CallSites implements Opcodes {
+    static final String FORK_JOIN_WORKER = "java/util/concurrent/ForkJoinWorkerThread";
+    /** The methods of {@code ForkJoinTask} that only ask for the current thread's pool. */
+    private static final Set<String> POOL_QUERIES = Set.of("getPool", "inForkJoinPool");
+
     private final Handlers handlers;
     private final Classes classes;
     private final Function<Method, MethodInsnNode> calls;
@@ -45,6 +50,8 @@ final class CallSites implements Opcodes {
                 rewrite(type, method, call);
             } else if (instruction.getOpcode() == GETSTATIC && classes != null) {
                 replaceRead(method, (FieldInsnNode) instruction);
+            } else if (classes == null && guardsWorkQueue(method, instruction)) {
+                method.instructions.set(instruction, calls.apply(handlers.get(Handlers.Fixed.HAS_WORK_QUEUE)));
             } else if (instruction.getOpcode() == MONITORENTER) {
                 Handlers.Fixed enter =
                         JdkRewriter.isStream(type.name) ? Handlers.Fixed.ENTER_STREAM : Handlers.Fixed.ENTER_MONITOR;
@@ -52,6 +59,12 @@ final class CallSites implements Opcodes {
                         instruction, Code.of(new InsnNode(DUP), calls.apply(handlers.get(enter))));
             }
         }
+    }
+
+    /** Returns true for a test after which the JDK may use the work queue of a thread. */
+    private static boolean guardsWorkQueue(MethodNode method, AbstractInsnNode instruction) {
+        return instruction.getOpcode() == INSTANCEOF && ((TypeInsnNode) instruction).desc.equals(FORK_JOIN_WORKER)
+                && !POOL_QUERIES.contains(method.name);
     }
 
     private void rewrite(ClassNode type, MethodNode method, MethodInsnNode call) {

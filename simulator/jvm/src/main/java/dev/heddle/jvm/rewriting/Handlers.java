@@ -31,6 +31,7 @@ public final class Handlers {
         ENTER_STREAM("enterStream"),
         LOCK_OF("lockOf"),
         HASHED_FOR("hashedFor"),
+        HAS_WORK_QUEUE("hasWorkQueue"),
         ENUM_CONSTANT("enumConstant"),
         NAME_CONSTANT("nameConstant"),
         STATIC_CELL("staticCell"),

@@ -17,6 +17,7 @@ import org.objectweb.asm.tree.MethodNode;
  */
 final class PartialClass implements Opcodes {
     /** The range of the constant pool tags for references to fields and methods (JVMS 4.4). */
+    private static final int CLASS_REFERENCE = 7;
     private static final int FIELD_REFERENCE = 9;
     private static final int INTERFACE_METHOD_REFERENCE = 11;
     /** The size of the flags, name and descriptor of a member, and of the name and length of an attribute. */
@@ -36,7 +37,7 @@ final class PartialClass implements Opcodes {
     }
 
     /**
-     * Selects the methods that are intercepted, use an intercepted member, or take a lock.
+     * Selects the methods that are intercepted, use an intercepted member, take a lock, or test for a pool's thread.
      *
      * @param withCatching true to also select the methods that have exception handlers
      */
@@ -80,8 +81,17 @@ final class PartialClass implements Opcodes {
                     && refersToIntercepted(reader.readUnsignedShort(offset + 1)))) {
                 return true;
             }
+            if (opcode == INSTANCEOF && refersToForkJoinWorker(reader.readUnsignedShort(offset + 1))) {
+                return true;
+            }
         }
         return withCatching && reader.readUnsignedShort(end) > 0;
+    }
+
+    private boolean refersToForkJoinWorker(int constant) {
+        int item = constant < reader.getItemCount() ? reader.getItem(constant) : 0;
+        return item > 0 && bytes[item - 1] == CLASS_REFERENCE
+                && reader.readUTF8(item, buffer).equals(CallSites.FORK_JOIN_WORKER);
     }
 
     private boolean refersToIntercepted(int constant) {

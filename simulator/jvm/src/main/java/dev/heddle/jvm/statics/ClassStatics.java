@@ -47,6 +47,7 @@ public final class ClassStatics {
     final boolean isOfDatabase;
 
     private final Class<?> type;
+    private final int nameHash;
     /** The static fields, followed by the fields of each constant. */
     private final List<Variable> variables = new ArrayList<>();
     /** The index of each constant's first variable. */
@@ -69,6 +70,7 @@ public final class ClassStatics {
 
     private ClassStatics(Class<?> type) {
         this.type = type;
+        nameHash = type.getName().hashCode();
         // Compute the identity hash eagerly, because every static field access needs it.
         ObjectHeader.assignHash(this, hashCode());
         isOfDatabase = SpecialCase.EMBEDDED_DATABASE.appliesTo(type.getName()) && !Driver.class.isAssignableFrom(type);
@@ -371,6 +373,6 @@ public final class ClassStatics {
     /** Returns a hash code without consuming a value from the process's identity hash sequence. */
     @Override
     public int hashCode() {
-        return type.getName().hashCode();
+        return nameHash;
     }
 }

@@ -55,7 +55,8 @@ public final class Carrier {
 
     /** Returns the carrier of a thread, or null. A thread that asks for its own waits while it is excluded. */
     static Carrier of(Thread thread) {
-        Carrier carrier = thread instanceof WorkerThread own ? own.worker.carrier : find(thread);
+        WorkerThread own = WorkerThread.of(thread);
+        Carrier carrier = own == null ? find(thread) : own.worker.carrier;
         if (carrier != null && carrier.isExcluded) {
             carrier.awaitAdmission();
         }

@@ -65,7 +65,8 @@ public final class Parking {
                     SimulatedThread.on(((AbstractQueuedSynchronizer) thread.blocker).getFirstQueuedThread());
             return first == null || first == thread || first.process.runtime != thread.process.runtime;
         }
-        if (owner instanceof WorkerThread own && !own.isBusy()) {
+        WorkerThread own = WorkerThread.of(owner);
+        if (own != null && !own.isBusy()) {
             return false;
         }
         Carrier carrier = Carrier.of(owner);

@@ -25,6 +25,7 @@ import dev.heddle.jvm.stack.Frames;
 import dev.heddle.jvm.stack.SafePoints;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.stream.Stream;
 
@@ -115,7 +116,8 @@ public final class SimulatedThread {
         this.process = process;
         this.name = name;
         this.pool = pool;
-        thread = Unsimulated.call(() -> new WorkerThread(this));
+        ForkJoinPool commonPool = pool == null ? null : pool.commonPool();
+        thread = Unsimulated.call(() -> new WorkerThread(this, commonPool).thread);
         membership = process.leftovers.newMembership();
     }
 
@@ -133,7 +135,8 @@ public final class SimulatedThread {
 
     /** Returns the counterpart of a thread that the application has started or of a busy worker, otherwise null. */
     public static SimulatedThread on(Thread thread) {
-        if (thread instanceof WorkerThread own) {
+        WorkerThread own = WorkerThread.of(thread);
+        if (own != null) {
             return own.isBusy() ? own.worker : null;
         }
         Carrier carrier = thread == null ? null : Carrier.of(thread);
@@ -241,7 +244,7 @@ public final class SimulatedThread {
 
     /** Returns true for an application thread, and false for a worker. */
     public boolean isApplicationThread() {
-        return !(thread instanceof WorkerThread);
+        return WorkerThread.of(thread) == null;
     }
 
     /** Returns the pool of a worker, or null. */

@@ -62,7 +62,7 @@ public final class ThreadRuntime {
     /** Returns the classes for threads whose initializers look up JDK fields. */
     public static List<Class<?>> usersOfJdkFields() {
         return List.of(Carrier.class, RealThread.class, ThreadInternals.class, CurrentThread.class, WorkerThread.class,
-                Fibers.class);
+                WorkerThread.Plain.class, WorkerThread.OfCommonPool.class, Fibers.class);
     }
 
     /**

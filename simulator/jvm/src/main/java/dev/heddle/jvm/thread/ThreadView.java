@@ -3,6 +3,7 @@ package dev.heddle.jvm.thread;
 import dev.heddle.jvm.fiber.Fibers;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -18,7 +19,8 @@ public final class ThreadView {
 
     /** Returns true if a thread has been started, and its code has not ended. */
     public static boolean isAlive(Thread target) {
-        if (target instanceof WorkerThread own) {
+        WorkerThread own = WorkerThread.of(target);
+        if (own != null) {
             return own.isKept() && own.worker.process.isAlive();
         }
         SimulatedThread thread = Carrier.current() == null ? null : SimulatedThread.on(target);
@@ -27,15 +29,22 @@ public final class ThreadView {
 
     /** Returns true for a virtual thread, and for a worker that represents one. */
     public static boolean isVirtual(Thread target) {
-        if (target instanceof WorkerThread own) {
+        WorkerThread own = WorkerThread.of(target);
+        if (own != null) {
             return own.worker.pool != null && own.worker.pool.kind().style() == WorkerPool.Style.VIRTUAL;
         }
         return target.isVirtual();
     }
 
+    /** Returns true for a thread of a fork-join pool, unless it is a worker that only represents one. */
+    public static boolean hasWorkQueue(Object target) {
+        return target instanceof ForkJoinWorkerThread && !(target instanceof WorkerThread.OfCommonPool);
+    }
+
     /** Returns a real id that no other thread has. */
     public static long uniqueId(Thread target) {
-        return target instanceof WorkerThread own ? own.ownId : target.threadId();
+        WorkerThread own = WorkerThread.of(target);
+        return own == null ? target.threadId() : own.ownId;
     }
 
     /** Returns the state of a thread that has a {@linkplain SimulatedThread#on counterpart}. */
@@ -54,16 +63,18 @@ public final class ThreadView {
 
     /** Returns true for a suspended fiber and for another worker, whose stacks the JVM cannot tell. */
     public static boolean hasHiddenStack(Thread target) {
-        if (target instanceof WorkerThread own) {
-            return own != Thread.currentThread() && !(own.isBusy() && WorkerThread.isRelayed(own));
+        WorkerThread own = WorkerThread.of(target);
+        if (own != null) {
+            return target != Thread.currentThread() && !(own.isBusy() && WorkerThread.isRelayed(target));
         }
         return Fibers.isSuspended(target);
     }
 
     /** Returns a {@linkplain #hasHiddenStack hidden stack}. Uses no lambda, for the sake of {@link Parking}. */
     public static StackTraceElement[] hiddenStack(Thread target) {
-        if (target instanceof WorkerThread own) {
-            return own.isBusy() ? WorkerThread.ownerOfStack(own).getStackTrace() : new StackTraceElement[0];
+        WorkerThread own = WorkerThread.of(target);
+        if (own != null) {
+            return own.isBusy() ? WorkerThread.ownerOfStack(target).getStackTrace() : new StackTraceElement[0];
         }
         return Unsimulated.call(new StackOfFiber(target));
     }

@@ -5,6 +5,7 @@ import dev.heddle.harness.world.delivery.NamedTask;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.Task;
 import java.util.concurrent.ForkJoinPool;
+import org.jspecify.annotations.Nullable;
 
 /** A pool, as its {@link Workers} and the {@link DeadlockDetector} see it. */
 public interface WorkerPool {
@@ -45,6 +46,10 @@ public interface WorkerPool {
     }
 
     Kind kind();
+
+    /** Returns the common pool if this pool runs its plain tasks, otherwise null. */
+    @Nullable
+    ForkJoinPool commonPool();
 
     /** Frees a thread for the next job. */
     void release();

@@ -4,6 +4,8 @@ import dev.heddle.jvm.fiber.CurrentThread;
 import dev.heddle.jvm.fiber.Fibers;
 import dev.heddle.jvm.fiber.ThreadInternals;
 import dev.heddle.jvm.rewriting.ObjectHeader;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,40 +17,87 @@ import org.jspecify.annotations.Nullable;
  * <p>A debugger cannot stop such a thread. With a debugger, the operating system starts it, and a {@link Relay} joins
  * its stack to the lender's.
  */
-final class WorkerThread extends Thread {
+final class WorkerThread {
     final SimulatedThread worker;
-    /** The real id that this thread has got at its creation. */
-    final long ownId = threadId();
+    /** The object that the JVM and the application see. */
+    final Thread thread;
+    /** The real id that the thread has got at its creation. */
+    final long ownId;
     private final @Nullable Relay relay;
     private boolean isKept;
 
-    /** Must be called outside of any simulation. */
-    WorkerThread(SimulatedThread worker) {
-        super(null, null, worker.name, 0, false);
+    /** The thread of a dispatcher. */
+    static final class Plain extends Thread {
+        private final WorkerThread own;
+
+        Plain(WorkerThread own) {
+            super(null, null, "", 0, false);
+            this.own = own;
+        }
+
+        @Override
+        public void run() {
+            own.serve();
+        }
+    }
+
+    /** The thread of a task in the common pool. Its work queue is not registered, so the JDK must not use that. */
+    static final class OfCommonPool extends ForkJoinWorkerThread {
+        private final WorkerThread own;
+
+        OfCommonPool(WorkerThread own, ForkJoinPool pool) {
+            super(null, pool, false);
+            this.own = own;
+        }
+
+        @Override
+        public void run() {
+            own.serve();
+        }
+    }
+
+    /**
+     * Must be called outside of any simulation.
+     *
+     * @param commonPool the common pool, if the worker runs its tasks
+     */
+    WorkerThread(SimulatedThread worker, @Nullable ForkJoinPool commonPool) {
         this.worker = worker;
-        setDaemon(worker.pool != null && worker.pool.kind().style().hasDaemons());
-        ObjectHeader.assignHash(this, worker.name.hashCode());
-        ThreadInternals.markAsWaiting(this);
+        thread = commonPool == null ? new Plain(this) : new OfCommonPool(this, commonPool);
+        ownId = thread.threadId();
+        thread.setName(worker.name);
+        thread.setDaemon(worker.pool != null && worker.pool.kind().style().hasDaemons());
+        ObjectHeader.assignHash(thread, worker.name.hashCode());
+        ThreadInternals.markAsWaiting(thread);
         isKept = true;
-        relay = Fibers.hasDebugger() ? new Relay(this, worker.process.runtime.world.threads()) : null;
+        relay = Fibers.hasDebugger() ? new Relay(thread, worker.process.runtime.world.threads()) : null;
         if (relay != null) {
             worker.process.startedWorkers.add(this);
-            ThreadInternals.start(this);
+            ThreadInternals.start(thread);
         }
+    }
+
+    /** Returns null for a thread that is not a worker's. */
+    static @Nullable WorkerThread of(@Nullable Thread thread) {
+        if (thread instanceof Plain plain) {
+            return plain.own;
+        }
+        return thread instanceof OfCommonPool ofPool ? ofPool.own : null;
     }
 
     /** Returns the thread that has the turn for a thread: a busy worker's lender, or else the thread itself. */
     static Thread ownerOfStack(Thread thread) {
-        return thread instanceof WorkerThread own && own.isBusy() ? own.worker.carrier.thread : thread;
+        WorkerThread own = of(thread);
+        return own != null && own.isBusy() ? own.worker.carrier.thread : thread;
     }
 
     /** Returns true for a worker that the operating system has started. */
     static boolean isRelayed(Thread thread) {
-        return thread instanceof WorkerThread own && own.relay != null;
+        WorkerThread own = of(thread);
+        return own != null && own.relay != null;
     }
 
-    @Override
-    public void run() {
+    private void serve() {
         if (relay != null) {
             relay.serve();
         }
@@ -67,7 +116,7 @@ final class WorkerThread extends Thread {
     /** Ends this thread, at the latest when its current job returns. */
     void end() {
         isKept = false;
-        ThreadInternals.markAsEnded(this);
+        ThreadInternals.markAsEnded(thread);
         if (relay != null) {
             relay.close();
             worker.process.startedWorkers.remove(this);
@@ -78,13 +127,13 @@ final class WorkerThread extends Thread {
     <T extends @Nullable Object> @Nullable T runJob(Carrier lender, Supplier<T> job) {
         // A job within the code of the same process is a part of that code.
         boolean isNested = lender.mounted != null && lender.mounted.process == worker.process;
-        setContextClassLoader(isNested ? currentThread().getContextClassLoader() : worker.process.loader);
+        thread.setContextClassLoader(isNested ? Thread.currentThread().getContextClassLoader() : worker.process.loader);
         worker.carrier = lender;
         try {
             return relay == null ? runOnStackOf(lender.thread, job) : relay.call(() -> runOnOwnStack(job), null);
         } finally {
             worker.carrier = null;
-            RealThread.clearInterrupt(this);
+            RealThread.clearInterrupt(thread);
             if (relay != null && worker.process.node() == null) {
                 // The background process never ends, so nothing else would end this thread.
                 end();
@@ -93,15 +142,15 @@ final class WorkerThread extends Thread {
     }
 
     private <T extends @Nullable Object> T runOnStackOf(Thread lender, Supplier<T> job) {
-        Thread outer = currentThread();
-        ThreadInternals.attach(this, lender);
+        Thread outer = Thread.currentThread();
+        ThreadInternals.attach(thread, lender);
         // Only the end of a started thread frees these.
-        ThreadInternals.moveBuffers(outer, this);
+        ThreadInternals.moveBuffers(outer, thread);
         try {
-            return CurrentThread.callAs(this, job);
+            return CurrentThread.callAs(thread, job);
         } finally {
-            ThreadInternals.moveBuffers(this, outer);
-            ThreadInternals.detach(this);
+            ThreadInternals.moveBuffers(thread, outer);
+            ThreadInternals.detach(thread);
         }
     }
 
@@ -111,13 +160,14 @@ final class WorkerThread extends Thread {
         } finally {
             // The caller goes on while this thread parks or ends, which must then be no part of the simulation.
             worker.carrier = null;
-            RealThread.clearInterrupt(this);
+            RealThread.clearInterrupt(thread);
         }
     }
 
     /** Runs code that passes the turn on, and must therefore run as the {@linkplain #ownerOfStack lender}. */
     static void asOwnerOfStack(Runnable code) {
-        if (!(currentThread() instanceof WorkerThread own)) {
+        WorkerThread own = of(Thread.currentThread());
+        if (own == null) {
             code.run();
         } else if (own.relay == null) {
             own.runAsLender(code);
@@ -131,7 +181,7 @@ final class WorkerThread extends Thread {
 
     private void runAsLender(Runnable code) {
         Thread lender = worker.carrier.thread;
-        ThreadInternals.detach(this);
+        ThreadInternals.detach(thread);
         try {
             CurrentThread.callAs(lender, () -> {
                 code.run();
@@ -139,7 +189,7 @@ final class WorkerThread extends Thread {
             });
         } finally {
             // The lender may go on with another host.
-            ThreadInternals.attach(this, lender);
+            ThreadInternals.attach(thread, lender);
         }
     }
 }

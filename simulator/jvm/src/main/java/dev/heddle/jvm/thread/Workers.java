@@ -4,6 +4,7 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.jvm.stack.StackBottom;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -59,7 +60,7 @@ public final class Workers {
     }
 
     private static WorkerThread threadOf(SimulatedThread worker) {
-        return (WorkerThread) worker.thread;
+        return Objects.requireNonNull(WorkerThread.of(worker.thread));
     }
 
     private SimulatedThread next() {

@@ -9,6 +9,7 @@ import dev.heddle.conformance.akka.Events;
 import dev.heddle.conformance.akka.Host;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The ways in which the common pool differs from other pools. */
@@ -39,6 +40,17 @@ final class CommonPoolRules {
         ForkJoinPool.commonPool().execute(() -> {
             boolean isOfPool = ForkJoinTask.inForkJoinPool() && ForkJoinTask.getPool() == ForkJoinPool.commonPool();
             events.add("in the pool " + isOfPool + ", daemon " + Thread.currentThread().isDaemon());
+        });
+        return events.inOrder(1);
+    }
+
+    @Allows("a worker of the pool true, forked 42")
+    static Object aTaskForksOnAWorkerOfThePool(Host host) throws Exception {
+        Events events = new Events();
+        ForkJoinPool.commonPool().execute(() -> {
+            boolean isWorker = Thread.currentThread() instanceof ForkJoinWorkerThread worker
+                    && worker.getPool() == ForkJoinPool.commonPool();
+            events.add("a worker of the pool " + isWorker + ", forked " + ForkJoinTask.adapt(() -> 42).fork().join());
         });
         return events.inOrder(1);
     }
