@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -162,6 +163,58 @@ class PowerLossTest {
             mapped.put(0, (byte) 'a');
             mapped.force();
             mapped.put(0, (byte) 'b');
+        }));
+    }
+
+    /** Returns the mapping of a synced file with three pages of the letter a. */
+    private static MappedByteBuffer mapThreePages() throws IOException {
+        force(Files.writeString(FILE, "a".repeat(3 * 4096)));
+        try (FileChannel channel = FileChannel.open(FILE, READ, WRITE)) {
+            return channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size());
+        }
+    }
+
+    @Test
+    void forcingAMappedRangeSyncsOnlyItsPages() {
+        assertEquals(Set.of("[file=acad]", "[file=bacad]", "[file=aca]", "[file=baca]"), leftBy(POWER_LOSS, () -> {
+            MappedByteBuffer mapped = mapThreePages();
+            mapped.put(0, (byte) 'b').put(5000, (byte) 'c').put(3 * 4096 - 1, (byte) 'd');
+            mapped.slice(4000, 1000).force(96, 1);
+        }));
+    }
+
+    @Test
+    void aForcedRangeCanEndInAnotherPage() {
+        assertEquals(Set.of("[file=baca]"), leftBy(POWER_LOSS, () -> {
+            MappedByteBuffer mapped = mapThreePages();
+            mapped.put(0, (byte) 'b').put(5000, (byte) 'c');
+            mapped.force(4095, 2);
+        }));
+    }
+
+    @Test
+    void forcingAMappingLeavesOtherWritesToALaterSync() {
+        Program writeBesideMapping = () -> {
+            force(Files.writeString(FILE, "a".repeat(2 * 4096)));
+            try (FileChannel channel = FileChannel.open(FILE, READ, WRITE)) {
+                channel.write(ByteBuffer.wrap(new byte[] {'b'}), 0);
+                channel.map(FileChannel.MapMode.READ_ONLY, 4096, 4096).force();
+            }
+        };
+        assertEquals(Set.of("[file=a]", "[file=ba]"), leftBy(POWER_LOSS, writeBesideMapping));
+        assertEquals(Set.of("[file=ba]"), leftBy(POWER_LOSS, () -> {
+            writeBesideMapping.run();
+            force(FILE);
+        }));
+    }
+
+    @Test
+    void forcingAMappedRangeSyncsTheSizeOfItsFile() {
+        assertEquals(Set.of("[file=a\0]"), leftBy(POWER_LOSS, () -> {
+            try (FileChannel channel = FileChannel.open(FILE, CREATE, READ, WRITE)) {
+                channel.map(FileChannel.MapMode.READ_WRITE, 0, 2 * 4096).put((byte) 'a');
+                channel.map(FileChannel.MapMode.READ_WRITE, 0, 1).force();
+            }
         }));
     }
 

@@ -3,10 +3,9 @@ package dev.heddle.jvm.files;
 import dev.heddle.harness.support.random.Rng;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -22,7 +21,7 @@ final class FileContent {
     /** The number of bytes that a disk writes atomically. */
     static final int SECTOR_BYTES = 512;
 
-    private static final byte[] ZEROS = new byte[PAGE_BYTES];
+    static final byte[] ZEROS = new byte[PAGE_BYTES];
 
     /** The pages that reads see, by page number, except those that are {@link #mapped}. */
     private final NavigableMap<Long, byte[]> cached = new TreeMap<>();
@@ -32,10 +31,7 @@ final class FileContent {
     /** The pages that have been written since the last {@link #force}. */
     private final Set<Long> dirty = new TreeSet<>();
 
-    /** The pages that reside in {@link #memory}. */
-    private final NavigableSet<Long> mapped = new TreeSet<>();
-
-    private MappedMemory memory;
+    private final MappedPages mapped = new MappedPages();
     private boolean mappedForWriting;
     private long size;
     private long storedSize;
@@ -86,7 +82,7 @@ final class FileContent {
         if (newSize < size) {
             long last = newSize / PAGE_BYTES;
             cached.tailMap(last, false).clear();
-            mapped.tailSet(last, false).forEach(number -> put(number, ZEROS));
+            mapped.erase(new PageRange(last + 1, Long.MAX_VALUE));
             put(last, cutOff(page(last), (int) (newSize % PAGE_BYTES)));
             dirty.add(last);
         }
@@ -99,22 +95,12 @@ final class FileContent {
     }
 
     private byte[] page(long number) {
-        return mapped.contains(number) ? mappedPage(number) : cached.getOrDefault(number, ZEROS);
-    }
-
-    private byte[] mappedPage(long number) {
-        if (memory.matches(number * PAGE_BYTES, ZEROS)) {
-            // Logs and indexes often map megabytes that they have not written yet.
-            return ZEROS;
-        }
-        byte[] page = new byte[PAGE_BYTES];
-        memory.read(number * PAGE_BYTES, page);
-        return page;
+        return mapped.contains(number) ? mapped.read(number) : cached.getOrDefault(number, ZEROS);
     }
 
     private void put(long number, byte[] page) {
         if (mapped.contains(number)) {
-            memory.write(number * PAGE_BYTES, page);
+            mapped.write(number, page);
         } else {
             cached.put(number, page);
         }
@@ -124,7 +110,7 @@ final class FileContent {
 
     /** Returns the native memory backing the mapped pages, or null. */
     MappedMemory memory() {
-        return memory;
+        return mapped.memory();
     }
 
     /**
@@ -132,43 +118,61 @@ final class FileContent {
      * memory before.
      */
     void map(MappedMemory into, long position, long length, boolean writable) {
-        if (into != memory) {
+        if (into != mapped.memory()) {
             unmap();
         }
-        memory = into;
         mappedForWriting |= writable;
-        for (long number = position / PAGE_BYTES; number * PAGE_BYTES < position + length; number++) {
-            if (mapped.add(number)) {
-                put(number, Objects.requireNonNullElse(cached.remove(number), ZEROS));
-            }
-        }
+        mapped.add(into, PageRange.ofBytes(position, length), cached);
     }
 
     /** Moves all pages out of the native memory. */
     void unmap() {
-        for (long number : mapped) {
-            byte[] page = page(number);
-            if (!Arrays.equals(page, ZEROS)) {
-                cached.put(number, page);
-            }
-            dirty.add(number);
-        }
-        mapped.clear();
+        cached.putAll(mapped.readNonZero(PageRange.ALL));
+        mapped.removeAll(dirty::add);
         mappedForWriting = false;
     }
 
     // ---- durability ----
 
+    /** Returns true if some pages differ from those on the disk, or can do so without a call to {@link #write}. */
+    boolean mayHaveUnforcedPages() {
+        return mappedForWriting || !dirty.isEmpty();
+    }
+
     /** Writes all changed pages and the size to the disk. */
     void force() {
-        if (smallestSize < storedSize) {
-            stored.tailMap(smallestSize / PAGE_BYTES, false).clear();
-        }
-        dirty.forEach(number -> store(number, page(number)));
+        force(PageRange.ALL);
+    }
+
+    /** Writes the changed pages of a range and the size to the disk. */
+    void force(PageRange range) {
+        List<Long> changed = markClean(range);
+        storeSize();
+        changed.forEach(number -> store(number, page(number)));
         if (mappedForWriting) {
-            mapped.forEach(number -> store(number, mappedPage(number)));
+            stored.subMap(range.first(), range.end()).keySet().removeIf(mapped::contains);
+            stored.putAll(mapped.readNonZero(range));
         }
-        dirty.clear();
+    }
+
+    /**
+     * Marks the changed pages of a range as clean, and returns them. A new size takes the appended pages with it,
+     * because the file system records a larger size only after the data.
+     */
+    private List<Long> markClean(PageRange range) {
+        boolean isResized = smallestSize != storedSize || size != storedSize;
+        long firstAppended = isResized ? smallestSize / PAGE_BYTES : Long.MAX_VALUE;
+        List<Long> pages = dirty.stream().filter(number -> range.contains(number) || number >= firstAppended).toList();
+        pages.forEach(dirty::remove);
+        return pages;
+    }
+
+    private void storeSize() {
+        if (smallestSize < storedSize) {
+            long last = smallestSize / PAGE_BYTES;
+            stored.tailMap(last, false).clear();
+            store(last, cutOff(stored.getOrDefault(last, ZEROS), (int) (smallestSize % PAGE_BYTES)));
+        }
         storedSize = size;
         smallestSize = size;
     }
@@ -227,14 +231,15 @@ final class FileContent {
         long end = overwritten + (long) (rng.nextDouble() * (size - overwritten + SECTOR_BYTES));
         long newSize = Math.min(size, Math.max(overwritten, end - end % SECTOR_BYTES));
         for (long number : dirty) {
-            byte[] page = page(number).clone();
+            byte[] old = stored.getOrDefault(number, ZEROS);
+            // Most pages of a former mapping are unchanged, and need no copy.
+            byte[] page = page(number) == old ? old : page(number).clone();
             for (int offset = 0; offset < PAGE_BYTES; offset += SECTOR_BYTES) {
                 long start = number * PAGE_BYTES + offset;
                 // If any appended bytes survived, the sector in which they start must have been written.
                 boolean hasAppended = newSize > overwritten && start + SECTOR_BYTES > overwritten;
                 if (start < overwritten && !hasAppended && rng.chance(0.5)) {
-                    System.arraycopy(stored.getOrDefault(number, ZEROS), offset, page, offset,
-                            (int) Math.min(SECTOR_BYTES, overwritten - start));
+                    System.arraycopy(old, offset, page, offset, (int) Math.min(SECTOR_BYTES, overwritten - start));
                 }
             }
             cached.put(number, page);

@@ -24,6 +24,9 @@ public final class MappedMemory {
      */
     private static final int MARK = 512;
 
+    /** The bytes that a scan compares at a time. They fit into the processor's first-level cache. */
+    private static final byte[] SCANNED_ZEROS = new byte[16 << 10];
+
     private static final List<MappedMemory> UNUSED = new ArrayList<>();
 
     final long address;
@@ -59,8 +62,17 @@ public final class MappedMemory {
         return other >= address && other < address + capacity;
     }
 
-    boolean matches(long position, byte[] bytes) {
-        return NativeBytes.at(address + position, bytes.length).equals(ByteBuffer.wrap(bytes));
+    /** Returns the first position in a range whose byte is not zero, or the end of the range. */
+    long findNonZero(long from, long end) {
+        ByteBuffer zeros = ByteBuffer.wrap(SCANNED_ZEROS);
+        for (long position = from; position < end; position += SCANNED_ZEROS.length) {
+            int length = (int) Math.min(SCANNED_ZEROS.length, end - position);
+            int offset = NativeBytes.at(address + position, length).mismatch(zeros.limit(length));
+            if (offset >= 0) {
+                return position + offset;
+            }
+        }
+        return end;
     }
 
     void read(long position, byte[] into) {

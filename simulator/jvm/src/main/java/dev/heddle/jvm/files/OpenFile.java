@@ -100,7 +100,7 @@ public final class OpenFile {
 
     /** Makes the file durable, together with its name. */
     public void force() throws ErrnoException {
-        files.force(location.inode());
+        files.force(location.inode(), PageRange.ALL);
     }
 
     /** Maps a range of the file into native memory, and returns the address of the range. */

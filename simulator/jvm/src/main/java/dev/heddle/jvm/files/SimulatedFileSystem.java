@@ -301,11 +301,11 @@ public final class SimulatedFileSystem {
         return memories.getLast();
     }
 
-    /** Forces the file that is mapped at an address, if there is one. */
-    public void forceMapped(long address) throws ErrnoException {
+    /** Forces the pages of a file that are mapped in a range of memory, if there are any. */
+    public void forceMapped(long address, long length) throws ErrnoException {
         for (int i = 0; i < memories.size(); i++) {
             if (memories.get(i).contains(address) && mappedFiles.get(i) != null) {
-                force(mappedFiles.get(i));
+                force(mappedFiles.get(i), PageRange.ofBytes(address - memories.get(i).address, length));
                 // Writes to a mapping cannot be seen, so this call stands for them.
                 if (StepNotes.current() != null && mappedFiles.get(i).links > 0) {
                     Location.noteWriter(Clause.of("forces its mapping"), shown(mappedFiles.get(i).path()));
@@ -321,9 +321,9 @@ public final class SimulatedFileSystem {
 
     // ---- durability ----
 
-    void force(Inode inode) throws ErrnoException {
+    void force(Inode inode, PageRange range) throws ErrnoException {
         beforeWrite(FORCE, false);
-        writeBack.force(inode);
+        writeBack.force(inode, range);
         StepNotes.note(Note.Kind.ACTION, () -> inode.links > 0 ? Clause.of("forces %s", shown(inode.path()))
                 : Clause.of("forces a deleted file"));
         host.disk().done(DiskPoint.Operation.SYNC, FORCE);

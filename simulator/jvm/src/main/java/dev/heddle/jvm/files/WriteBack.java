@@ -75,8 +75,8 @@ final class WriteBack {
         dirty.computeIfAbsent(file.number, number -> new DirtyFile(clock.getAsLong(), file));
     }
 
-    /** Makes a file's data durable, along with all name changes up to the last one that affects the file. */
-    void force(Inode inode) {
+    /** Makes a range of a file durable, along with all name changes up to the last one that affects the file. */
+    void force(Inode inode, PageRange range) {
         while (journal.stream().anyMatch(change -> change.concerned.contains(inode))) {
             NameChange oldest;
             do {
@@ -84,10 +84,14 @@ final class WriteBack {
             } while (!oldest.concerned.contains(inode));
         }
         if (inode instanceof RegularFile file && dirty.containsKey(file.number)) {
-            file.content().force();
-            if (!file.content().isMappedForWriting()) {
-                dirty.remove(file.number);
-            }
+            file.content().force(range);
+            forgetIfClean(file);
+        }
+    }
+
+    private void forgetIfClean(RegularFile file) {
+        if (!file.content().mayHaveUnforcedPages()) {
+            dirty.remove(file.number);
         }
     }
 

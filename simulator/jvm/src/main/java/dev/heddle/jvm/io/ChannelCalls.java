@@ -197,9 +197,9 @@ public final class ChannelCalls {
     }
 
     @Intercept.Body(value = MAPPING + "force", when = "forcesMapped")
-    public static void forceMapped(FileDescriptor descriptor, long address) {
+    public static void forceMapped(FileDescriptor descriptor, long address, boolean isSync, long index, long length) {
         try {
-            Unix.change(() -> Descriptors.files().forceMapped(address));
+            Unix.change(() -> Descriptors.files().forceMapped(address + index, length));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
