@@ -48,7 +48,7 @@ public enum Fault {
     EXCEPTION,
     /**
      * An operation on a file or a {@code Disk} fails, the disk is full, or a crash tears the last record of a {@code
-     * Disk}.
+     * Disk}. A failed write to a file may store a prefix of its bytes, and a failed sync may drop the unsynced data.
      */
     STORAGE,
     /** A node's wall clock jumps, or its clocks and timers drift; see {@link Scenario#maxClockSkew}. */

@@ -32,12 +32,14 @@ public enum CallFault {
             new Injection("drop", Moment.REQUEST, CallFault::isMessage,
                     Aim::drop),
             new Injection("storage", Moment.STEP, CallFault::isWrite,
-                    aim -> new StorageError(aim.caller(), DiskError.WRITE, aim.write().attempt()))),
+                    aim -> new StorageError(aim.caller(), DiskError.WRITE, aim.write().attempt(), false))),
     LOST_AFTER(0, failCall(Moment.REPLY), impair(Impairment.CUT_OFF, Moment.REPLY, 0),
             new Injection("cut", Moment.REPLY, CallFault::hasPeer,
                     aim -> new PartitionFault.Cut(aim.peer(), aim.caller()))),
     ERROR_BEFORE(1, impair(Impairment.ERROR_BEFORE, Moment.REQUEST, 503)),
-    ERROR_AFTER(1, impair(Impairment.ERROR_AFTER, Moment.REQUEST, 503)),
+    ERROR_AFTER(1, impair(Impairment.ERROR_AFTER, Moment.REQUEST, 503),
+            new Injection("storage", Moment.STEP, CallFault::canFailPartway,
+                    aim -> new StorageError(aim.caller(), DiskError.WRITE, aim.write().attempt(), true))),
     SLOW(2, slowCall("slow-service", Moment.REQUEST), slowCall("slow-service", Moment.REPLY),
             new Injection("delay", Moment.STEP, CallFault::hasPeer,
                     aim -> new Delay(aim.caller(), aim.peer(), TimeUnit.MILLISECONDS.toMicros(aim.millis)))),
@@ -289,6 +291,11 @@ public enum CallFault {
 
     private static boolean isWrite(Call call) {
         return call.parties().write() != null;
+    }
+
+    private static boolean canFailPartway(Call call) {
+        Call.DiskWrite write = call.parties().write();
+        return write != null && write.canFailPartway();
     }
 
     private static boolean isLaterWrite(Call call) {

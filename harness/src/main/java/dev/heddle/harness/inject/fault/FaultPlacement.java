@@ -76,8 +76,7 @@ public record FaultPlacement(At fault, List<Call> calls) {
     private Optional<At> placedAt(Call call) {
         Call.DiskWrite write = call.parties().write();
         if (fault.event() instanceof StorageError storage && write != null) {
-            return Optional.of(
-                    at(call.step().beforeNanos(), new StorageError(storage.node(), storage.error(), write.attempt())));
+            return Optional.of(at(call.step().beforeNanos(), storage.atWrite(write.attempt())));
         }
         if (fault.event() instanceof CrashPoint crash && write != null && !write.hasFailed()) {
             return call.step().due().map(due -> at(call.step().beforeNanos(),

@@ -57,8 +57,10 @@ public final class Call {
      * @param point the completed operation, or empty if it has failed
      * @param previous the step's previous write or sync
      * @param attempt the 1-based position among the step's operations that a disk error can hit
+     * @param canFailPartway true if the operation has completed, and a failure could have left its file damaged
      */
-    public record DiskWrite(Optional<DiskPoint> point, Optional<DiskPoint> previous, int attempt) {
+    public record DiskWrite(
+            Optional<DiskPoint> point, Optional<DiskPoint> previous, int attempt, boolean canFailPartway) {
         public boolean hasFailed() {
             return point.isEmpty();
         }

@@ -33,24 +33,24 @@ final class DiskCalls implements NodeDisk.Observer {
         attempts++;
         if (fails && log.isWanted() && node.host().isProcess() && !node.isServer()) {
             // Only a schedule needs a failed write. The sweep could not aim a second fault at it.
-            log.keepUnheard(parties(Optional.empty()), purpose(name));
+            log.keepUnheard(parties(Optional.empty(), false), purpose(name));
         }
     }
 
     @Override
-    public void completed(DiskPoint.Operation operation, String name) {
+    public void completed(DiskPoint.Operation operation, String name, boolean canFailPartway) {
         if (!log.wantsEffectsOf(node) || node.isServer() || !node.up()) {
             return;
         }
         forgetEarlierStep();
         DiskPoint point = new DiskPoint(operation, ++counts[operation.ordinal()]);
         boolean keep = node.host().isProcess() && point.count() <= MAX_WRITES_PER_STEP;
-        log.report(parties(Optional.of(point)), purpose(name), keep);
+        log.report(parties(Optional.of(point), canFailPartway), purpose(name), keep);
         previous = Optional.of(point);
     }
 
-    private Call.Parties parties(Optional<DiskPoint> point) {
-        return new Call.Parties(node.name(), null, new Call.DiskWrite(point, previous, attempts));
+    private Call.Parties parties(Optional<DiskPoint> point, boolean canFailPartway) {
+        return new Call.Parties(node.name(), null, new Call.DiskWrite(point, previous, attempts, canFailPartway));
     }
 
     private static CallPurpose purpose(String name) {

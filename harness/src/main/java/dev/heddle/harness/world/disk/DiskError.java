@@ -14,6 +14,11 @@ public enum DiskError {
     /** No file can be created or extended until the node's next crash. */
     FULL;
 
+    /** Returns true if the error has a form in which it strikes in the middle of an operation on a file. */
+    public boolean canStrikePartway() {
+        return this == WRITE || this == FULL;
+    }
+
     /** Returns the name used in schedules. */
     public String id() {
         return name().toLowerCase(Locale.ROOT);

@@ -25,6 +25,8 @@ public final class NodeDisk {
 
     private final ArrayList<Object> journal = new ArrayList<>();
     private final Set<DiskError> due = EnumSet.noneOf(DiskError.class);
+    /** The errors whose latest injection {@linkplain #faultPartway strikes partway}. */
+    private final Set<DiskError> partway = EnumSet.noneOf(DiskError.class);
     private int synced;
     private boolean mounted;
     private boolean used;
@@ -44,8 +46,13 @@ public final class NodeDisk {
         /** Called before an operation that a write error can hit. */
         void attemptsWrite(String name, boolean fails);
 
-        /** @param name a short description, such as {@code rename a file} */
-        void completed(Operation operation, String name);
+        /**
+         * Called after an operation that has succeeded.
+         *
+         * @param name a short description, such as {@code rename a file}
+         * @param canFailPartway true if an error that strikes partway would have changed the file
+         */
+        void completed(Operation operation, String name, boolean canFailPartway);
     }
 
     /** Sets the observer for the rest of the execution. */
@@ -133,6 +140,21 @@ public final class NodeDisk {
         return reportIf(due.contains(DiskError.FULL));
     }
 
+    /** Returns true if an error is due, and was injected in the form that {@linkplain #faultPartway strikes partway}. */
+    public boolean isDuePartway(DiskError error) {
+        return due.contains(error) && partway.contains(error);
+    }
+
+    /** Ends the fault that has filled the disk. */
+    public void freeSpace() {
+        due.remove(DiskError.FULL);
+    }
+
+    /** Records that an operation fails because of an error that has struck an earlier operation. */
+    public void failsAfterEarlierError() {
+        onError.run();
+    }
+
     private boolean reportIf(boolean fails) {
         if (fails) {
             onError.run();
@@ -167,8 +189,13 @@ public final class NodeDisk {
 
     /** Called after an operation. Throws a {@link ProcessEnded} if the node crashes at this point. */
     public void done(Operation operation, String name) {
+        done(operation, name, false);
+    }
+
+    /** Like {@link #done(Operation, String)}, with the parameters of {@link Observer#completed}. */
+    public void done(Operation operation, String name, boolean canFailPartway) {
         if (observer != null) {
-            observer.completed(operation, name);
+            observer.completed(operation, name, canFailPartway);
         }
         if (crashOperation != operation) {
             return;
@@ -198,7 +225,19 @@ public final class NodeDisk {
             writesToSkip = write - 1;
         }
         due.add(error);
+        partway.remove(error);
         faulty = true;
+    }
+
+    /**
+     * Like {@link #fault(DiskError, int)}, but a write to a file stores a prefix of its bytes, and a sync of a file
+     * drops its pages. A full disk has space again after the first write that it has rejected. Operations on records
+     * are atomic, and fail without any effect.
+     */
+    public void faultPartway(DiskError error, int write) {
+        assert error.canStrikePartway() : "only a write error or a full disk can strike partway";
+        fault(error, write);
+        partway.add(error);
     }
 
     /** Returns true if an error has been injected in this execution. */

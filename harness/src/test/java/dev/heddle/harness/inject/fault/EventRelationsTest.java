@@ -58,6 +58,8 @@ class EventRelationsTest {
             duplicate n1 -> n2 A #1;;
             corrupt n1 -> n2 A #1 variant 1;;
             storage-error n1 write;;
+            storage-error n1 write #2 partway; storage-error n1 write #2;
+            storage-error n1 full partway; storage-error n1 full;
             skew n1 +500ms;;
             new-address n1;;
             dns-fails n1 3s; dns-fails n1 1s, dns-fails n1 0.1s;

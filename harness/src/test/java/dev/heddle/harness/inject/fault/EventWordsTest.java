@@ -43,6 +43,8 @@ class EventWordsTest {
         "skew n1 +0ms; the clock on n1 is now correct",
         "storage-error n1 read; the next disk read on n1 will fail",
         "storage-error n1 write; the next disk write or sync on n1 will fail",
+        "storage-error n1 write partway; the next disk write or sync on n1 will fail partway",
+        "storage-error n1 full partway; the disk on n1 is full until a write has stored what fits and has failed",
         "storage-error n1 torn;"
                 + " 'the next crash of n1 will keep some unsynced records, the last one half-written'",
         "recovery-phase 10s; 'faults stop, and the system has 10s to recover'"

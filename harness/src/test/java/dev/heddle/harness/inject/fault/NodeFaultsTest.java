@@ -22,6 +22,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests disk faults, clock faults and message corruption. */
@@ -37,6 +39,29 @@ class NodeFaultsTest {
         Failure[] failure = {null};
         assertThrows(DiskException.class, () -> bench.follow("deliver n1 -> n2 a #1"));
         assertTrue(bench.follow("storage-error n2 write"));
+    }
+
+    private Set<String> drawnStorageErrors() {
+        Rng rng = new Rng(1);
+        return IntStream.range(0, 300).mapToObj(i -> StorageError.KIND.moves().get(0).at(bench.world, i % 3, rng))
+                .map(action -> action.toEvent().line().replace("storage-error n1 ", "")).collect(Collectors.toSet());
+    }
+
+    @Test
+    void onlyErrorsOfFilesAreDrawnToStrikePartway() {
+        assertEquals(Set.of("read", "write", "torn"), drawnStorageErrors());
+        bench.node("n1").disk().changesFiles();
+        assertEquals(Set.of("read", "write", "write partway", "write #2 partway", "write #3 partway", "full",
+                "full partway"), drawnStorageErrors());
+    }
+
+    @Test
+    void aPlainErrorDoesNotInheritTheFormOfAnEarlierOne() {
+        assertTrue(bench.follow("storage-error n2 write partway"));
+        assertTrue(bench.node("n2").disk().isDuePartway(DiskError.WRITE));
+        assertThrows(DiskException.class, () -> bench.node("n2").disk().write("x"));
+        assertTrue(bench.follow("storage-error n2 write"));
+        assertFalse(bench.node("n2").disk().isDuePartway(DiskError.WRITE));
     }
 
     @Test

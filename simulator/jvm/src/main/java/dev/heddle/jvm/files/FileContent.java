@@ -156,6 +156,21 @@ final class FileContent {
     }
 
     /**
+     * Simulates a {@link #force(PageRange)} whose pages cannot be written. Linux marks such pages as clean, so no later
+     * sync writes them, and it may evict them at any time. They are evicted at once. The size still reaches the disk,
+     * because it is in the file system's journal.
+     */
+    void failToForce(PageRange range) {
+        List<Long> changed = markClean(range);
+        storeSize();
+        changed.forEach(number -> put(number, stored.getOrDefault(number, ZEROS)));
+        if (mappedForWriting) {
+            mapped.erase(range);
+            stored.subMap(range.first(), range.end()).forEach(this::put);
+        }
+    }
+
+    /**
      * Marks the changed pages of a range as clean, and returns them. A new size takes the appended pages with it,
      * because the file system records a larger size only after the data.
      */

@@ -1,7 +1,15 @@
 package dev.heddle.jvm.files;
 
+import org.jspecify.annotations.Nullable;
+
 /** A regular file. The contents of a real file are read when they are first needed. */
 public final class RegularFile extends Inode {
+    /** The number of syncs that have dropped pages of the file. */
+    int failedSyncs;
+
+    /** The open file through which the file was last mapped, or null. The mapping shares its errors. */
+    @Nullable OpenFile mappedThrough;
+
     private final RealFiles real;
     private final long initialSize;
     private FileContent content;

@@ -304,11 +304,13 @@ public final class SimulatedFileSystem {
     /** Forces the pages of a file that are mapped in a range of memory, if there are any. */
     public void forceMapped(long address, long length) throws ErrnoException {
         for (int i = 0; i < memories.size(); i++) {
-            if (memories.get(i).contains(address) && mappedFiles.get(i) != null) {
-                force(mappedFiles.get(i), PageRange.ofBytes(address - memories.get(i).address, length));
+            RegularFile file = mappedFiles.get(i);
+            if (memories.get(i).contains(address) && file != null) {
+                Objects.requireNonNull(file.mappedThrough)
+                        .force(PageRange.ofBytes(address - memories.get(i).address, length));
                 // Writes to a mapping cannot be seen, so this call stands for them.
-                if (StepNotes.current() != null && mappedFiles.get(i).links > 0) {
-                    Location.noteWriter(Clause.of("forces its mapping"), shown(mappedFiles.get(i).path()));
+                if (StepNotes.current() != null && file.links > 0) {
+                    Location.noteWriter(Clause.of("forces its mapping"), shown(file.path()));
                 }
             }
         }
@@ -322,11 +324,31 @@ public final class SimulatedFileSystem {
     // ---- durability ----
 
     void force(Inode inode, PageRange range) throws ErrnoException {
-        beforeWrite(FORCE, false);
+        boolean dropsPages = host.disk().isDuePartway(DiskError.WRITE);
+        try {
+            beforeWrite(FORCE, false);
+        } catch (ErrnoException failure) {
+            if (dropsPages && inode instanceof RegularFile file) {
+                dropPages(file, range);
+            }
+            throw failure;
+        }
+        boolean hasData = writeBack.hasUnforcedData(inode);
         writeBack.force(inode, range);
         StepNotes.note(Note.Kind.ACTION, () -> inode.links > 0 ? Clause.of("forces %s", shown(inode.path()))
                 : Clause.of("forces a deleted file"));
-        host.disk().done(DiskPoint.Operation.SYNC, FORCE);
+        host.disk().done(DiskPoint.Operation.SYNC, FORCE, hasData);
+    }
+
+    private void dropPages(RegularFile file, PageRange range) {
+        boolean hasDropped = writeBack.failToForce(file, range);
+        if (!hasDropped) {
+            return;
+        }
+        file.failedSyncs++;
+        if (file.links > 0) {
+            StepNotes.note(Note.Kind.SETBACK, () -> Clause.of("loses the unsynced writes to %s", shown(file.path())));
+        }
     }
 
     /** Removes the mappings of a killed process. Their pages reach the disk like ordinary writes. */

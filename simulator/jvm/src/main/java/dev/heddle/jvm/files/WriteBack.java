@@ -89,6 +89,22 @@ final class WriteBack {
         }
     }
 
+    /** Returns true if a failed sync of a file could lose data. */
+    boolean hasUnforcedData(Inode inode) {
+        return inode instanceof RegularFile && dirty.containsKey(inode.number);
+    }
+
+    /** Discards the data that a sync of a range has failed to write. Returns true if there may have been any. */
+    boolean failToForce(RegularFile file, PageRange range) {
+        expire();
+        if (!hasUnforcedData(file)) {
+            return false;
+        }
+        file.content().failToForce(range);
+        forgetIfClean(file);
+        return true;
+    }
+
     private void forgetIfClean(RegularFile file) {
         if (!file.content().mayHaveUnforcedPages()) {
             dirty.remove(file.number);

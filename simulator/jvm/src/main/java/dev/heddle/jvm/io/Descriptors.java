@@ -142,8 +142,15 @@ public final class Descriptors {
         }
     }
 
-    /** Writes all remaining bytes of a buffer, and returns the number written. */
+    /** Writes the remaining bytes of a buffer, and returns the number written. A disk error can make that too low. */
     static int write(int number, ByteBuffer from) throws ErrnoException {
         return isDevice(number) ? from.remaining() : file(number).write(from);
+    }
+
+    /** Writes all remaining bytes of a buffer, or fails. Like the JDK's native code, continues after a short write. */
+    static void writeFully(int number, ByteBuffer from) throws ErrnoException {
+        for (int left = from.remaining(); left > 0;) {
+            left -= write(number, from);
+        }
     }
 }

@@ -153,7 +153,7 @@ public final class PathCalls {
         byte[] buffer = new byte[COPY_BYTES];
         for (int count = in.read(buffer); count > 0; count = in.read(buffer)) {
             ByteBuffer bytes = ByteBuffer.wrap(buffer, 0, count);
-            Unix.run(() -> Descriptors.write(target, bytes));
+            Unix.run(() -> Descriptors.writeFully(target, bytes));
         }
     }
 

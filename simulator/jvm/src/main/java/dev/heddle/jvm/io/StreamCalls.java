@@ -154,9 +154,7 @@ public final class StreamCalls {
     @Intercept.Native(value = {OUT + "writeBytes", RANDOM + "writeBytes0"}, when = "isSimulated")
     public static void write(Object stream, byte[] bytes, int offset, int length) throws IOException {
         ByteBuffer from = ByteBuffer.wrap(bytes, offset, length);
-        if (length > 0) {
-            Unix.transfer(() -> Descriptors.write(number(stream), from));
-        }
+        Unix.change(() -> Descriptors.writeFully(number(stream), from));
     }
 
     @Intercept.Body(value = "java.io.FileDescriptor.sync", when = "isSimulated")

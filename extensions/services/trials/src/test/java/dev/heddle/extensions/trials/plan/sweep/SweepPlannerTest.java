@@ -97,7 +97,8 @@ class SweepPlannerTest {
         survey(Stage.REQUEST, "get");
         baseline.trials.add(trial(fault(Stage.REQUEST, "get", CallFault.STAYS_SLOW, SlowPeer.NAME)));
         Matrix.Row file = fault(Stage.REQUEST, "write", CallFault.CRASH_AFTER, "crash").row();
-        Call.Parties writer = new Call.Parties("n1", null, new Call.DiskWrite(Optional.empty(), Optional.empty(), 1));
+        Call.Parties writer =
+                new Call.Parties("n1", null, new Call.DiskWrite(Optional.empty(), Optional.empty(), 1, false));
         CallFault.Injection atStep =
                 new CallFault.Injection("crash-point", CallFault.Moment.STEP, call -> true, aim -> null);
         baseline.trials.add(trial(new PlannedFault(file, CallFault.CRASH_AFTER, atStep, false, 1, writer)));
