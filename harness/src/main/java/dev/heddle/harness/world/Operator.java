@@ -7,6 +7,7 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.NodeClock;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.disk.DiskPoint;
+import dev.heddle.harness.world.disk.SyncDelay;
 import dev.heddle.harness.world.load.LoadShape;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -97,6 +98,17 @@ public final class Operator {
         world.network().slowPeers().slowDown(peer, delayNanos, endNanos);
     }
 
+    /** Keeps the syncs of a node's files from completing for some time. */
+    public void slowDownDisk(Node node, long lengthNanos) {
+        long endNanos = world.nowNanos() + lengthNanos;
+        SyncDelay delay = node.disk().syncDelay();
+        delay.extendTo(endNanos);
+        world.failures.faultLastsUntil(endNanos);
+        // The thread that syncs may also be the one that sends heartbeats.
+        world.marks.addWhile(node, Harm.DISRUPTION, () -> delay.isActive(world.nowNanos()));
+        node.hitUntil(endNanos);
+    }
+
     /** Begins to send requests at a fixed rate. */
     public void beginLoad(LoadShape shape) {
         world.history().forgetAfter(RECORDED_UNDER_LOAD);
@@ -141,6 +153,7 @@ public final class Operator {
         for (Node node : world.nodes()) {
             setClock(node, node.clock().steppedTo(0, world.nowNanos()));
             node.disk().clearErrors();
+            node.disk().syncDelay().endEarly();
         }
         world.model().stopFaults(world.nodes());
         world.phases.beginRecovery(lengthNanos);

@@ -92,7 +92,8 @@ public final class WorldView implements MonitoredSystem.MonitorView {
     public boolean isHealthy(int node) {
         Node read = world.nodes().get(node);
         boolean isSilent = world.marks.latest(read, Harm.SILENCE).nanos() == world.nowNanos();
-        if (!world.isReady(read) || read.isPaused(world.nowNanos()) || read.disk().isFaulty() || isSilent) {
+        boolean hasBadDisk = read.disk().isFaulty() || read.disk().syncDelay().isActive(world.nowNanos());
+        if (!world.isReady(read) || read.isPaused(world.nowNanos()) || hasBadDisk || isSilent) {
             return false;
         }
         return world.marks.aftereffects().stream().noneMatch(BooleanSupplier::getAsBoolean);

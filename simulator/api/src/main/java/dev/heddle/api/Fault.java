@@ -78,7 +78,12 @@ public enum Fault {
      * An {@link #UPGRADE} adds a node before it takes one away, as Kubernetes does: the last node starts only when the
      * upgrade begins, with the new version. Give the scenario one node more than you have in production.
      */
-    SURGE;
+    SURGE,
+    /**
+     * For up to a minute, a thread that syncs one of a node's files is blocked, while the node's other threads run.
+     * Needs simulated time.
+     */
+    SLOW_DISK;
 
     /** Returns the faults that every distributed system should tolerate on the network that the user has chosen. */
     public static Fault[] common(Setup setup) {

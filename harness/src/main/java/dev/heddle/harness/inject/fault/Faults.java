@@ -24,6 +24,7 @@ import dev.heddle.harness.schedule.event.SpuriousWakeup;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.call.FaultLog;
 import dev.heddle.harness.world.delivery.Harm;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.host.Impairment;
 import java.time.Duration;
 import java.util.Collection;
@@ -65,6 +66,13 @@ public final class Faults {
             .atRandom(0.005, 0.5, 100, world -> world.time().usesServices()).harsh().with(Impairment.TRICKLE_REPLY)
             .with(SlowPeer.VERB, SlowPeer.MOVE);
 
+    private static final Type SLOW_SYNCS = new Type("slow-disk", "the disk of %s completes no sync for %s",
+            Victims.APPLICATION, (world, node, nanos) -> world.operator().slowDownDisk(node, nanos));
+
+    /** A disk that stalls. A thread that syncs a file waits until the fault ends, while the other threads run. */
+    public static final FaultKind SLOW_DISK = SLOW_SYNCS
+            .atRandom(0.0005, 0.025, 10, world -> world.nodes().stream().anyMatch(Faults::hasApplicationFiles)).harsh();
+
     /** Every fault, in the order in which executions draw them. Add new faults at the end. */
     public static final List<FaultKind> ALL = List.of(
             Crash.KIND,
@@ -91,7 +99,8 @@ public final class Faults {
             NetworkFault.HTTP_ERROR,
             NewAddress.KIND,
             DnsFaults.KIND,
-            Surge.KIND);
+            Surge.KIND,
+            SLOW_DISK);
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
             Stream.of(Command.VERB, Load.VERB, BeginRecovery.VERB, NextRound.VERB, End.VERB, Hold.VERB, Preempt.VERB,
@@ -111,6 +120,15 @@ public final class Faults {
     /** Returns the event that pauses a node. */
     public static ExternalAction pause(String node, Duration length) {
         return new TimedNodeFault(PAUSED, node, length.toMillis());
+    }
+
+    /** Returns the event that slows down a node's disk. It is possible while the node is up, unless it is a server. */
+    public static ExternalAction slowDisk(String node, Duration length) {
+        return new TimedNodeFault(SLOW_SYNCS, node, length.toMillis());
+    }
+
+    private static boolean hasApplicationFiles(Node node) {
+        return node.disk().hasFiles() && !node.isServer();
     }
 
     /** Returns the faults that every target is expected to tolerate on the given network. */

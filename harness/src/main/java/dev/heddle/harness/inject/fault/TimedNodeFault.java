@@ -39,6 +39,8 @@ record TimedNodeFault(Type type, String node, long millis) implements NodeAction
     /** The nodes that a fault can hit. */
     enum Victims {
         ANY_NODE,
+        /** The nodes of the application, and no servers or clients. */
+        APPLICATION,
         /** All nodes except services, because services do not call each other. */
         CALLERS,
         /** The clients of a server. The server itself stays healthy, so this does not count as a server fault. */
@@ -136,6 +138,9 @@ record TimedNodeFault(Type type, String node, long millis) implements NodeAction
 
     @Override
     public boolean possible(Node own) {
+        if (type.victims == Victims.APPLICATION && own.isServer()) {
+            return false;
+        }
         return own.up() && !(type.victims == Victims.CALLERS && own.isService());
     }
 

@@ -80,7 +80,7 @@ public final class Node {
         return nowNanos < pausedUntilNanos;
     }
 
-    /** Returns true if the node has been paused since its last start. */
+    /** Returns true if the node has been paused since its last start, or a slow disk has held up a thread. */
     public boolean wasPaused() {
         return wasPaused;
     }
@@ -99,6 +99,16 @@ public final class Node {
         wasSlow = true;
         stalls.add(new Stall(fromNanos, untilNanos));
         hitUntil(untilNanos);
+    }
+
+    /** Records that a thread waits for the slow disk. The timeouts of other threads may then expire, as in a pause. */
+    public void waitsForDisk(long nowNanos) {
+        wasPaused = true;
+        long endNanos = disk.syncDelay().endNanos();
+        // Stalls are added up, so threads that wait together must not each record one.
+        if (stalls.stream().noneMatch(stall -> stall.untilNanos() == endNanos)) {
+            stall(nowNanos, endNanos);
+        }
     }
 
     /** Records the end of a fault that lasts, or that takes effect later than it was injected. */

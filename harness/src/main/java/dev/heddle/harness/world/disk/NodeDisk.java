@@ -27,6 +27,7 @@ public final class NodeDisk {
     private final Set<DiskError> due = EnumSet.noneOf(DiskError.class);
     /** The errors whose latest injection {@linkplain #faultPartway strikes partway}. */
     private final Set<DiskError> partway = EnumSet.noneOf(DiskError.class);
+    private final SyncDelay syncDelay = new SyncDelay();
     private int synced;
     private boolean mounted;
     private boolean used;
@@ -177,6 +178,11 @@ public final class NodeDisk {
         return reportIf(fails);
     }
 
+    /** Returns the delay of the syncs of files. A sync of records never waits. */
+    public SyncDelay syncDelay() {
+        return syncDelay;
+    }
+
     /** Records that the node changes files. Unlike records, unsynced file changes are lost only on power loss. */
     public void changesFiles() {
         hasFiles = true;
@@ -306,6 +312,7 @@ public final class NodeDisk {
         observer = null;
         journal.clear();
         due.clear();
+        syncDelay.wipe();
         crashOperation = null;
         synced = 0;
     }

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.run.MoveNames;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.toy.Bench;
@@ -18,6 +20,8 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.NodeClock;
 import dev.heddle.harness.world.disk.DiskError;
 import dev.heddle.harness.world.disk.DiskException;
+import dev.heddle.harness.world.disk.SyncDelay;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -110,6 +114,34 @@ class NodeFaultsTest {
             bench.recover("n2");
         }
         return sizes;
+    }
+
+    @Test
+    void aSlowDiskNeedsSimulatedTimeAndIsDrawnOnlyForAnApplicationWithFiles() {
+        assertFalse(bench.follow("slow-disk n1 3s"));
+        Bench timed = new Bench(2, NetworkKind.FIFO, Timing.SIMULATED);
+        timed.boot();
+        timed.node("n2").markAsServer();
+        timed.node("n2").disk().changesFiles();
+        assertFalse(Faults.SLOW_DISK.appliesTo(timed.world));
+        assertFalse(timed.follow("slow-disk n2 3s"));
+        timed.node("n1").disk().changesFiles();
+        assertTrue(Faults.SLOW_DISK.appliesTo(timed.world));
+    }
+
+    @Test
+    void aSlowDiskOutlivesACrashButNotTheExecution() {
+        Bench timed = new Bench(2, NetworkKind.FIFO, Timing.SIMULATED);
+        timed.boot();
+        SyncDelay delay = timed.node("n1").disk().syncDelay();
+        ExternalAction fault = Faults.slowDisk("n1", Duration.ofSeconds(3));
+        assertEquals(Faults.VOCABULARY.parse("slow-disk n1 3s"), fault.toEvent());
+        timed.apply(fault);
+        assertFalse(timed.world.cluster().isHealthy(0));
+        timed.crash("n1");
+        assertEquals(timed.world.nowNanos() + 3_000_000_000L, delay.endNanos());
+        timed.world.reset(1);
+        assertFalse(delay.isActive(timed.world.nowNanos()));
     }
 
     @Test
@@ -213,7 +245,8 @@ class NodeFaultsTest {
         assertEquals(
                 List.of("crash", "partition", "sever", "reset", "exception", "storage", "skew",
                         "service", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out", "upgrade",
-                        "too-many-connections", "hang", "half-open", "http-error", "new-address", "dns", "surge"),
+                        "too-many-connections", "hang", "half-open", "http-error", "new-address", "dns", "surge",
+                        "slow-disk"),
                 Faults.ids(Faults.all(NetworkKind.FIFO)));
     }
 
@@ -229,7 +262,7 @@ class NodeFaultsTest {
                         "slow-peer", "trickle-reply", "outage", "scale-out", "upgrade", "roll-back",
                         "too-many-connections",
                         "hang", "stall-reply", "lose-connect", "lose-close", "black-hole", "forget-idle",
-                        "error-before", "error-after", "new-address", "dns", "surge"),
+                        "error-before", "error-after", "new-address", "dns", "surge", "slow-disk"),
                 MoveNames.all());
         assertEquals("partition", PartitionFault.KIND.id());
     }

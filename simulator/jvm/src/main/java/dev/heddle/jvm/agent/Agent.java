@@ -18,6 +18,7 @@ import dev.heddle.jvm.io.Descriptors;
 import dev.heddle.jvm.io.FileCalls;
 import dev.heddle.jvm.io.PathCalls;
 import dev.heddle.jvm.io.StreamCalls;
+import dev.heddle.jvm.io.SyncCalls;
 import dev.heddle.jvm.io.WatchCalls;
 import dev.heddle.jvm.lang.AccessInstructions;
 import dev.heddle.jvm.lang.ClassKeys;
@@ -75,7 +76,7 @@ import net.bytebuddy.agent.ByteBuddyAgent;
 public final class Agent {
     /** The handlers for file operations. Any thread that loads a class calls them. */
     private static final List<Class<?>> FILES = List.of(ArchiveCalls.class, AttributeCalls.class, ChannelCalls.class,
-            FileCalls.class, PathCalls.class, StreamCalls.class, WatchCalls.class);
+            FileCalls.class, PathCalls.class, StreamCalls.class, SyncCalls.class, WatchCalls.class);
 
     private static final List<Class<?>> INSTRUCTIONS =
             List.of(Instructions.class, AccessInstructions.class, ExplanationInstructions.class);

@@ -106,6 +106,12 @@ public final class Descriptors {
         return file;
     }
 
+    /** Returns true if a descriptor belongs to a simulated file whose writes are also syncs. */
+    static boolean isSynchronous(int number) {
+        OpenFile file = OPEN.get(number);
+        return file != null && file.isSynchronous();
+    }
+
     static boolean isDevice(int number) {
         return number < FIRST_OF_FILES;
     }

@@ -15,6 +15,7 @@ import dev.heddle.jvm.files.OpenFile;
 import dev.heddle.jvm.files.SimulatedFileSystem;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
+import dev.heddle.jvm.thread.SyncWaits;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
@@ -154,6 +155,7 @@ public final class StreamCalls {
     @Intercept.Native(value = {OUT + "writeBytes", RANDOM + "writeBytes0"}, when = "isSimulated")
     public static void write(Object stream, byte[] bytes, int offset, int length) throws IOException {
         ByteBuffer from = ByteBuffer.wrap(bytes, offset, length);
+        SyncCalls.awaitDiskIfSynchronous(number(stream));
         Unix.change(() -> Descriptors.writeFully(number(stream), from));
     }
 
@@ -161,6 +163,7 @@ public final class StreamCalls {
     public static void sync(FileDescriptor descriptor) throws Throwable {
         try {
             if (isSimulated(descriptor)) {
+                SyncWaits.awaitDisk();
                 Unix.change(() -> Descriptors.file(number(descriptor)).force());
             } else {
                 REAL_FORCE.invoke(descriptor, true);

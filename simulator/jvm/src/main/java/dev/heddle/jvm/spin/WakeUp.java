@@ -17,6 +17,8 @@ public final class WakeUp extends Timer {
         /** The thread keeps waking from short waits without anything to do; see {@link IdleTurns}. */
         IDLE_LOOP,
         SLEEP,
+        /** The thread waits for a slow disk. */
+        SYNC,
         /** The thread waits for something else, but only for a limited time. */
         TIMEOUT
     }
@@ -52,7 +54,11 @@ public final class WakeUp extends Timer {
 
     @Override
     protected Optional<String> work() {
-        return cause == Cause.SLEEP ? Optional.of("the end of a thread's sleep") : Optional.empty();
+        return switch (cause) {
+            case SLEEP -> Optional.of("the end of a thread's sleep");
+            case SYNC -> Optional.of("the end of a slow sync");
+            case BUSY_LOOP, IDLE_LOOP, TIMEOUT -> Optional.empty();
+        };
     }
 
     @Override

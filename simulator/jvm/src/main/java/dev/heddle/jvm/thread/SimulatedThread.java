@@ -45,7 +45,7 @@ public final class SimulatedThread {
 
     /** The state of a thread, including why it is waiting. */
     enum State {
-        NEW, RUNNING, READY, PREEMPTED, PARKED, SLEEPING, WAITING, BLOCKED, ENDED
+        NEW, RUNNING, READY, PREEMPTED, PARKED, SLEEPING, SYNCING, WAITING, BLOCKED, ENDED
     }
 
     final AbstractProcess process;
@@ -521,6 +521,9 @@ public final class SimulatedThread {
         }
         if (idleTurns.isIdle()) {
             return new WakeUp.Terms(WakeUp.Cause.IDLE_LOOP, idleTurns.slackNanos());
+        }
+        if (state == State.SYNCING) {
+            return new WakeUp.Terms(WakeUp.Cause.SYNC, 0);
         }
         return new WakeUp.Terms(state == State.SLEEPING ? WakeUp.Cause.SLEEP : WakeUp.Cause.TIMEOUT, 0);
     }

@@ -54,7 +54,7 @@ public final class ThreadView {
             return Thread.State.RUNNABLE;
         }
         return switch (thread.state) {
-            case NEW, RUNNING, READY, PREEMPTED -> Thread.State.RUNNABLE;
+            case NEW, RUNNING, READY, PREEMPTED, SYNCING -> Thread.State.RUNNABLE;
             case PARKED, SLEEPING, WAITING -> thread.waitsForever() ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
             case BLOCKED -> Thread.State.BLOCKED;
             case ENDED -> Thread.State.TERMINATED;
