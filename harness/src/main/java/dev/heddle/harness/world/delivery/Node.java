@@ -28,6 +28,7 @@ public final class Node {
     private long crashSeed;
     private boolean lostPower;
     private boolean losesAllUnsynced;
+    private boolean losesDiskAtCrash;
     private boolean usesTcp;
     private boolean wasFull;
     private boolean limitsConnections;
@@ -268,6 +269,18 @@ public final class Node {
         return losesAllUnsynced;
     }
 
+    /**
+     * Destroys the node's disk: at once if the node is down, and otherwise with its upcoming crash. The next
+     * incarnation finds no records, and the files of the node's first start.
+     */
+    public void loseDisk() {
+        if (up) {
+            losesDiskAtCrash = true;
+        } else {
+            disk.replace();
+        }
+    }
+
     /** Returns a seed that determines what is lost when this incarnation crashes. */
     public long crashSeed() {
         return crashSeed;
@@ -322,6 +335,7 @@ public final class Node {
         }
         version = deployed;
         lostPower = false;
+        losesDiskAtCrash = false;
         usesTcp = false;
         limitsConnections = false;
         wasFull = false;
@@ -364,6 +378,10 @@ public final class Node {
     void down() {
         up = false;
         disk.crash(crashSeed);
+        if (losesDiskAtCrash) {
+            losesDiskAtCrash = false;
+            disk.replace();
+        }
     }
 
     /** Runs code as if the node were down, so that it has no effect on others. */

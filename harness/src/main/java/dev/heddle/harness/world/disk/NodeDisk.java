@@ -29,6 +29,7 @@ public final class NodeDisk {
     private final Set<DiskError> partway = EnumSet.noneOf(DiskError.class);
     private final SyncDelay syncDelay = new SyncDelay();
     private int synced;
+    private int replacements;
     private boolean mounted;
     private boolean used;
     private boolean faulty;
@@ -303,6 +304,20 @@ public final class NodeDisk {
         synced = journal.size();
     }
 
+    /** Replaces the disk of a node that is down with an empty one, which is not full. Other injected errors remain. */
+    public void replace() {
+        assert !mounted : "a disk is replaced under a running node";
+        journal.clear();
+        synced = 0;
+        freeSpace();
+        replacements++;
+    }
+
+    /** Returns the number of calls to {@link #replace} in this execution. Each of them discards the node's files. */
+    public int replacements() {
+        return replacements;
+    }
+
     /** Deletes all records and injected errors, as before the first boot. */
     public void wipe() {
         mounted = false;
@@ -313,6 +328,7 @@ public final class NodeDisk {
         journal.clear();
         due.clear();
         syncDelay.wipe();
+        replacements = 0;
         crashOperation = null;
         synced = 0;
     }

@@ -116,6 +116,48 @@ class NodeFaultsTest {
         return sizes;
     }
 
+    private void save(String node, String record) {
+        bench.node(node).disk().write(record);
+        bench.node(node).disk().sync();
+    }
+
+    @Test
+    void aNodeThatIsUpLosesItsDiskWithItsNextCrashOnly() {
+        Node node = bench.node("n2");
+        save("n2", "a");
+        node.loseDisk();
+        assertEquals(List.of("a"), node.disk().records());
+        bench.crash("n2");
+        bench.recover("n2");
+        assertEquals(List.of(), node.disk().records());
+        save("n2", "b");
+        bench.crash("n2");
+        assertEquals(List.of("b"), node.disk().records());
+    }
+
+    @Test
+    void aNodeThatIsDownGetsAnEmptyDiskThatIsNotFull() {
+        Node node = bench.node("n2");
+        save("n2", "a");
+        bench.crash("n2");
+        bench.follow("storage-error n2 full");
+        node.loseDisk();
+        bench.recover("n2");
+        assertEquals(List.of(), node.disk().records());
+        assertEquals(0, node.disk().syncedCount());
+        assertFalse(node.disk().isDue(DiskError.FULL));
+    }
+
+    @Test
+    void aPlannedLossOfTheDiskEndsWithItsExecution() {
+        bench.node("n2").loseDisk();
+        bench.world.reset(1);
+        bench.boot();
+        save("n2", "a");
+        bench.crash("n2");
+        assertEquals(List.of("a"), bench.node("n2").disk().records());
+    }
+
     @Test
     void aSlowDiskNeedsSimulatedTimeAndIsDrawnOnlyForAnApplicationWithFiles() {
         assertFalse(bench.follow("slow-disk n1 3s"));

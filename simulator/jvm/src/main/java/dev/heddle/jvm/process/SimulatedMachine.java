@@ -9,6 +9,7 @@ import dev.heddle.harness.world.log.LogLine;
 import dev.heddle.jvm.files.SimulatedFileSystem;
 import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.jvm.thread.Unsimulated;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -23,6 +24,12 @@ public final class SimulatedMachine {
     private final SimulatedJvm jvm;
     private final Node node;
     private SimulatedFileSystem files;
+
+    /** The number of times that the node's disk had been replaced when {@link #files} was created. */
+    private int diskReplacements;
+
+    /** The files of lost disks. A dying thread may still use their mappings, so their memory is not reused yet. */
+    private final List<SimulatedFileSystem> lostFiles = new ArrayList<>();
 
     /** @param node null for the machine of the background process */
     SimulatedMachine(SimulatedJvm jvm, Node node) {
@@ -51,12 +58,21 @@ public final class SimulatedMachine {
     }
 
     public SimulatedFileSystem files() {
+        dropFilesOfLostDisk();
         if (files == null) {
+            diskReplacements = node == null ? 0 : node.disk().replacements();
             SimulatedFileSystem.Host host = new SimulatedFileSystem.Host(
                     this::disk, this::wallNanos, jvm.port::nowNanos, Unsimulated::run);
             files = new SimulatedFileSystem(host, seed(), World.EPOCH_NANOS + jvm.dateOffsetNanos - INSTALLED_NANOS);
         }
         return files;
+    }
+
+    private void dropFilesOfLostDisk() {
+        if (files != null && node != null && node.disk().replacements() != diskReplacements) {
+            lostFiles.add(files);
+            files = null;
+        }
     }
 
     /** Returns the node's disk for the node's own code, and a disk without faults for observers and containers. */
@@ -67,6 +83,7 @@ public final class SimulatedMachine {
 
     /** Called when the node has crashed. */
     void crashed() {
+        dropFilesOfLostDisk();
         if (files == null) {
             return;
         }
@@ -84,5 +101,7 @@ public final class SimulatedMachine {
             files.discard();
         }
         files = null;
+        lostFiles.forEach(SimulatedFileSystem::discard);
+        lostFiles.clear();
     }
 }
