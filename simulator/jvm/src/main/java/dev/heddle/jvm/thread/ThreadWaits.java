@@ -35,6 +35,20 @@ public final class ThreadWaits {
         thread.await(SimulatedThread.State.SLEEPING, nanos);
     }
 
+    /**
+     * Suspends a thread that halts its process, which must be the caller, until the process has ended. If its stack
+     * unwound before that, other threads could take its locks, and go on with the state that it has given up on.
+     * Returns at once if the thread cannot be suspended here.
+     */
+    public static void awaitEndOfProcess(SimulatedThread thread) {
+        if (!thread.canRunBesideOthers() || !thread.canBePreempted()) {
+            return;
+        }
+        while (thread.process.isAlive()) {
+            sleep(thread, SimulatedThread.FOREVER);
+        }
+    }
+
     /** Suspends a thread, which must be the caller, until it is {@linkplain #signal signaled}. May return early. */
     public static void awaitSignal(SimulatedThread thread) {
         thread.await(SimulatedThread.State.PARKED, SimulatedThread.FOREVER);

@@ -16,6 +16,7 @@ import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.ThreadWaits;
 import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.system.client.Sessions;
 import dev.heddle.system.cluster.ClusterEnvironment;
@@ -122,6 +123,7 @@ public final class ProcessSystem extends ScenarioSystem {
                 process.shutdownHooks().blockExiting(SimulatedThread.current());
             } else {
                 host.restartAfter(0);
+                ThreadWaits.awaitEndOfProcess(SimulatedThread.current());
             }
         });
         jvm.becomesConcurrent();
