@@ -142,7 +142,7 @@ public final class NodeDisk {
         return reportIf(due.contains(DiskError.FULL));
     }
 
-    /** Returns true if an error is due, and was injected in the form that {@linkplain #faultPartway strikes partway}. */
+    /** Returns true if an error is due in the form that {@linkplain #faultPartway strikes partway}. */
     public boolean isDuePartway(DiskError error) {
         return due.contains(error) && partway.contains(error);
     }
