@@ -23,7 +23,8 @@ final class MappedPages {
     private @Nullable MappedMemory memory;
 
     /** Returns the native memory, or null if the file has never been mapped. */
-    @Nullable MappedMemory memory() {
+    @Nullable
+    MappedMemory memory() {
         return memory;
     }
 

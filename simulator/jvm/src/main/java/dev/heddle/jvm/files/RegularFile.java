@@ -8,7 +8,8 @@ public final class RegularFile extends Inode {
     int failedSyncs;
 
     /** The open file through which the file was last mapped, or null. The mapping shares its errors. */
-    @Nullable OpenFile mappedThrough;
+    @Nullable
+    OpenFile mappedThrough;
 
     private final RealFiles real;
     private final long initialSize;
