@@ -731,7 +731,7 @@
 
                       <!-- NullAway also checks the packages of the API, which are @NullMarked. -->
                       -Xep:NullAway:ERROR
-                      -XepOpt:NullAway:AnnotatedPackages=dev.heddle.harness,dev.heddle.minimizer,dev.heddle.runner,dev.heddle.extensions,dev.heddle.frameworks
+                      -XepOpt:NullAway:AnnotatedPackages=dev.heddle.harness,dev.heddle.minimizer,dev.heddle.runner,dev.heddle.extensions,dev.heddle.frameworks,dev.heddle.system.workload.definitions
                       -XepOpt:NullAway:UnannotatedSubPackages=dev.heddle.extensions.(init|trials.list|trials.data|trials.explanation)
                       -XepOpt:NullAway:CustomContractAnnotations=dev.heddle.harness.support.Contract
                     </arg>

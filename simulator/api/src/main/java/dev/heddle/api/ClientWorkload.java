@@ -14,7 +14,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ready-made workload for a replicated system, with its checks. Heddle generates the {@linkplain Operation
+ * A workload for a replicated system, with its checks. Heddle generates the {@linkplain Operation
  * operations}, and you say how to perform one: {@linkplain #serve inside a node}, {@linkplain #throughClients through
  * the system's own client}, or {@linkplain #asMessages as a message to an actor}.
  *
@@ -36,9 +36,32 @@ public final class ClientWorkload {
 
     /** The kinds of data. */
     @Experimental
-    public enum Model {
-        LIST, REGISTER, SET, AT_LEAST_ONCE_QUEUE, EXACTLY_ONCE_QUEUE
+    public sealed interface Data {}
+
+    /** The ready-made kinds without parameters. */
+    @Experimental
+    public enum Model implements Data {
+        LIST,
+        SEQUENTIAL_LIST,
+        READ_YOUR_WRITES_LIST,
+        REGISTER,
+        SET,
+        AT_LEAST_ONCE_QUEUE,
+        EXACTLY_ONCE_QUEUE,
+        LOCK,
+        LEASED_LOCK,
+        UNIQUE_IDS,
+        COUNTER,
+        LOG
     }
+
+    /** A semaphore. */
+    @Experimental
+    public record Permits(int count) implements Data {}
+
+    /** A definition, and the id of the property that reports its anomalies. */
+    @Experimental
+    public record Defined(String property, WorkloadDefinition definition) implements Data {}
 
     /** The conversion of operations to messages, and of replies to results. */
     @Experimental
@@ -61,7 +84,7 @@ public final class ClientWorkload {
     /** The settings of a workload, and the performers of one execution. It is public only for Heddle itself. */
     @Experimental
     public static final class Settings implements Service.Embedded<Map<String, Operation.Performer>> {
-        public final Model model;
+        public final Data data;
         public final List<Action> actions = new ArrayList<>();
         public int keys = 1;
         public Duration within = Duration.ofMinutes(1);
@@ -71,8 +94,8 @@ public final class ClientWorkload {
         private final Map<String, Operation.Performer> performers = new HashMap<>();
         private @Nullable ServiceContext context;
 
-        private Settings(Model model) {
-            this.model = model;
+        private Settings(Data data) {
+            this.data = data;
         }
 
         @Override
@@ -93,8 +116,22 @@ public final class ClientWorkload {
         }
     }
 
-    private ClientWorkload(Model model) {
-        settings = new Settings(model);
+    private ClientWorkload(Data data) {
+        settings = new Settings(data);
+    }
+
+    /**
+     * Returns a workload of your own.
+     *
+     * @param property the id under which its anomalies are reported
+     * @throws IllegalArgumentException if the id is not a word in lower case, or is {@code serves-again}
+     */
+    public static ClientWorkload of(String property, WorkloadDefinition definition) {
+        if (!property.matches("[a-z][a-z0-9-]*") || property.equals("serves-again")) {
+            throw new IllegalArgumentException("invalid id '" + property + "' for a workload's property; use a new"
+                    + " word in lower case, such as no-lost-update");
+        }
+        return new ClientWorkload(new Defined(property, Objects.requireNonNull(definition, "definition")));
     }
 
     /**
@@ -103,6 +140,23 @@ public final class ClientWorkload {
      */
     public static ClientWorkload list() {
         return new ClientWorkload(Model.LIST);
+    }
+
+    /**
+     * Like {@link #list}, but a read may be stale. It is checked for {@code sequential-consistency}: all operations
+     * take effect in one order, which agrees with that of each {@linkplain Result#inSession session}. In the end, all
+     * nodes must read all acknowledged values.
+     */
+    public static ClientWorkload sequentialList() {
+        return new ClientWorkload(Model.SEQUENTIAL_LIST);
+    }
+
+    /**
+     * Like {@link #sequentialList}, but the order is free. It is checked for {@code read-your-writes}: a read has the
+     * values that its session has appended before.
+     */
+    public static ClientWorkload readYourWritesList() {
+        return new ClientWorkload(Model.READ_YOUR_WRITES_LIST);
     }
 
     /**
@@ -136,6 +190,57 @@ public final class ClientWorkload {
     }
 
     /**
+     * Returns a lock with the operations {@code acquire} and {@code release}, which run on the same thread. It is
+     * checked for {@code mutual-exclusion}. If an acquire returns a fencing token, the tokens must also grow. For a
+     * lock that can expire, see {@link #leasedLock}.
+     */
+    public static ClientWorkload lock() {
+        return new ClientWorkload(Model.LOCK);
+    }
+
+    /**
+     * Like {@link #lock}, with several holders at once. Its permits need not have owners.
+     *
+     * @throws IllegalArgumentException if the number is not positive
+     */
+    public static ClientWorkload semaphore(int permits) {
+        if (permits < 1) {
+            throw new IllegalArgumentException("a semaphore needs at least one permit, was " + permits);
+        }
+        return new ClientWorkload(new Permits(permits));
+    }
+
+    /**
+     * Like {@link #lock}, but a holder may lose it without knowing. It is checked only for {@code fencing}: each
+     * acquire returns a higher token than all that had returned before it began.
+     */
+    public static ClientWorkload leasedLock() {
+        return new ClientWorkload(Model.LEASED_LOCK);
+    }
+
+    /** Returns a generator with the operation {@code next-id}, which is checked for {@code unique-ids}. */
+    public static ClientWorkload uniqueIds() {
+        return new ClientWorkload(Model.UNIQUE_IDS);
+    }
+
+    /**
+     * Returns a counter that initially holds 0, and is checked for {@code linearizability}. Its operations are
+     * {@code increment}, which adds 1, and {@code read}.
+     */
+    public static ClientWorkload counter() {
+        return new ClientWorkload(Model.COUNTER);
+    }
+
+    /**
+     * Returns a log, on which each node is a consumer. An {@code append} returns its offset, and a {@code poll} returns
+     * the {@linkplain Result#records records} from the offset that it expects. It is checked by {@code log-offsets}:
+     * each value has one offset, no poll skips a record, and in the end each acknowledged one is polled.
+     */
+    public static ClientWorkload log() {
+        return new ClientWorkload(Model.LOG);
+    }
+
+    /**
      * Lets the calling node perform operations until it crashes. Call it from each node's start-up code; until then,
      * the node's operations fail. It returns at once, and does not keep the process alive. No partition keeps a client
      * from reaching a node in this way.
@@ -155,6 +260,7 @@ public final class ClientWorkload {
      * Performs the operations on separate machines, {@code client1} and so on, which reach the nodes over the network.
      *
      * @param connect creates a machine's client before its first operation. If it throws, the next one tries again.
+     *     Several threads may call the client at once.
      * @throws IllegalArgumentException if the number is not positive
      */
     public ClientWorkload throughClients(int machines, Callable<Operation.Performer> connect) {
@@ -184,7 +290,7 @@ public final class ClientWorkload {
     }
 
     /**
-     * Spreads the operations over several independent lists, registers, sets or queues, such as sharded entities.
+     * Spreads the operations over several independent lists, locks or other objects, such as sharded entities.
      *
      * @throws IllegalArgumentException unless the number is between 1 and 100
      */
@@ -237,8 +343,7 @@ public final class ClientWorkload {
     }
 
     private String newName(String name) {
-        boolean isTaken = name.matches("append|read|write|compare-and-set|add|enqueue|dequeue")
-                || settings.actions.stream().anyMatch(action -> action.isCalled(name));
+        boolean isTaken = settings.actions.stream().anyMatch(action -> action.isCalled(name));
         if (isTaken || !name.matches("[a-z][a-z-]*")) {
             throw new IllegalArgumentException("invalid name '" + name + "' for an operator's action; use a word in"
                     + " lower case that no operation has, such as add-member");

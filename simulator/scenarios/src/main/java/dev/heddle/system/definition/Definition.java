@@ -123,7 +123,7 @@ public final class Definition {
                 specs.stream().filter(node -> hasProcesses() && settingsOf(node).client != null).toList();
         machines.forEach(machine -> settingsOf(machine).main = arguments -> ServiceProcess.serveForever());
         List<String> receivers = machines.isEmpty() ? members : machines.stream().map(NodeSpec::name).toList();
-        return new WorkloadCommands(settings, new WorkloadCommands.Nodes(names, members, receivers), spec.asynchronous);
+        return new WorkloadCommands(settings, new WorkloadCommands.Nodes(members, receivers), spec.asynchronous);
     }
 
     private void addList(List<ListedRequest> ofFile) {

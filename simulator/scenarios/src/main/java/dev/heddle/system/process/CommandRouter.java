@@ -54,7 +54,7 @@ final class CommandRouter {
         companion = scenario.process(process.node().index()).companion;
         port = process.jvm().port();
         operations = scenario.workload.filter(workload -> workload.settings.messages == null)
-                .map(workload -> new OperationThreads(workload.settings, process.node().name(), port));
+                .map(workload -> new OperationThreads(workload, process.node().name(), port));
     }
 
     /** Starts accepting commands, beginning with those that are waiting. */

@@ -1,49 +1,40 @@
 package dev.heddle.system.workload;
 
 import dev.heddle.api.ClientWorkload;
+import dev.heddle.api.Invocation;
 import dev.heddle.api.Operation;
+import dev.heddle.api.OperationType;
 import dev.heddle.api.Result;
+import dev.heddle.harness.world.error.HookError;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The text of operations and results, as in {@code compare-and-set 7 from 3 key 2} and {@code transfer n2}. */
 public final class OperationText {
-    static final String READ = "read";
-    static final String DEQUEUE = "dequeue";
-    static final String COMPARE_AND_SET = "compare-and-set";
-    /** The expected value of a compare-and-set whose text has none. It gets one when it is sent. */
+    /** The expected value of an operation whose text has none. It gets one when it is sent. */
     static final int UNSET = -1;
+    static final int MAX_NUMBER = 999_999_999;
 
     private static final Pattern OPERATION =
-            Pattern.compile("([a-z-]+)(?: ([0-9]{1,9}))?(?: from ([0-9]{1,9}))?(?: key ([0-9]{1,3}))?");
+            Pattern.compile("([a-z-]+)(?: ([0-9]{1,9}))?(?: (?:from|of) ([0-9]{1,9}))?(?: key ([0-9]{1,3}))?");
     private static final int MAX_VALUES_SHOWN = 6;
 
+    final OperationTypes types;
     private final ClientWorkload.Settings workload;
 
-    OperationText(ClientWorkload.Settings workload) {
+    OperationText(ClientWorkload.Settings workload, OperationTypes types) {
         this.workload = workload;
-    }
-
-    /** Returns the type of the operations that store a value unconditionally. */
-    String writeType() {
-        return switch (workload.model) {
-            case LIST -> "append";
-            case REGISTER -> "write";
-            case SET -> "add";
-            case AT_LEAST_ONCE_QUEUE, EXACTLY_ONCE_QUEUE -> "enqueue";
-        };
-    }
-
-    String readType() {
-        return writeType().equals("enqueue") ? DEQUEUE : READ;
-    }
-
-    boolean stores(String type) {
-        return type.equals(writeType()) || (workload.model == ClientWorkload.Model.REGISTER
-                && type.equals(COMPARE_AND_SET));
+        this.types = types;
+        for (OperationType type : types.all()) {
+            if (workload.actions.stream().anyMatch(action -> action.isCalled(type.name()))) {
+                throw HookError.wrong("the workload",
+                        "has an operation and an operator's action called '" + type.name() + "'; rename the action");
+            }
+        }
     }
 
     /** Returns the text of an operation whose value is chosen when it is sent. */
@@ -55,17 +46,24 @@ public final class OperationText {
         if (!operation.member().isEmpty()) {
             return operation.type() + " " + operation.member();
         }
-        boolean hasExpected = operation.type().equals(COMPARE_AND_SET) && operation.expected() != UNSET;
+        OperationType type = types.named(operation.type()).orElseThrow();
+        boolean hasExpected = OperationTypes.hasExpected(type) && operation.expected() != UNSET;
+        String preposition = type.role() == OperationType.Role.RELEASE ? " of " : " from ";
         return operation.type() + (operation.value() > 0 ? " " + operation.value() : "")
-                + (hasExpected ? " from " + operation.expected() : "")
+                + (hasExpected ? preposition + operation.expected() : "")
                 + (workload.keys > 1 ? " key " + operation.key() : "");
     }
 
     /** @throws IllegalArgumentException if the workload has no such operation */
     Operation parse(String text) {
         return parseAction(text).or(() -> parseOperation(text)).orElseThrow(() -> new IllegalArgumentException(
-                "unknown operation '" + text + "'; expected one like '" + of(new Operation(writeType(), 1, 7, 0, ""))
-                        + "' or '" + of(readType(), 1) + "'"));
+                "unknown operation '" + text + "'; expected one like " + examples()));
+    }
+
+    private String examples() {
+        return types.all().reversed().stream()
+                .map(type -> new Operation(type.name(), 1, OperationTypes.hasValue(type) ? 7 : 0, UNSET, ""))
+                .map(example -> "'" + of(example) + "'").collect(Collectors.joining(" or "));
     }
 
     private Optional<Operation> parseAction(String text) {
@@ -81,15 +79,11 @@ public final class OperationText {
         if (!parts.matches()) {
             return Optional.empty();
         }
-        String type = parts.group(1);
         int value = numberOr(parts.group(2), 0);
         int key = numberOr(parts.group(4), 1);
-        boolean isKnown = stores(type) || (type.equals(readType()) && value == 0);
-        if (!isKnown || key < 1 || key > workload.keys) {
-            return Optional.empty();
-        }
-        int expected = type.equals(COMPARE_AND_SET) ? numberOr(parts.group(3), UNSET) : 0;
-        return Optional.of(new Operation(type, key, value, expected, ""));
+        return types.named(parts.group(1)).filter(type -> value == 0 || OperationTypes.hasValue(type))
+                .filter(_ -> key >= 1 && key <= workload.keys).map(type -> new Operation(type.name(), key, value,
+                        OperationTypes.hasExpected(type) ? numberOr(parts.group(3), UNSET) : 0, ""));
     }
 
     private static int numberOr(String digits, int otherwise) {
@@ -99,13 +93,30 @@ public final class OperationText {
     /** Returns the text of a result, with only the last values of a long list. */
     public static String of(Result result) {
         return switch (result.outcome()) {
-            case OK -> result.values().isEmpty() ? "ok" : "ok " + of(result.values());
+            case OK -> result.values().isEmpty() && result.numbers().isEmpty() ? "ok" : "ok " + dataOf(result);
             case FAILED -> "failed: " + result.reason();
             case UNKNOWN -> "unknown: " + result.reason();
         };
     }
 
-    static String of(List<Integer> values) {
+    private static String dataOf(Result result) {
+        if (result.numbers().isEmpty()) {
+            return of(result.values());
+        }
+        if (result.numbers().size() != result.values().size()) {
+            return of(result.numbers());
+        }
+        return of(IntStream.range(0, result.values().size())
+                .mapToObj(i -> result.values().get(i) + " at " + result.numbers().get(i)).toList());
+    }
+
+    /** Returns an operation with its node and its result, for a violation. */
+    String describe(Invocation one) {
+        String result = one.isRead() && one.hasSucceeded() ? dataOf(one.result()) : of(one.result());
+        return "'" + of(one.operation()) + "' on " + one.node() + " (" + result + ")";
+    }
+
+    private static String of(List<?> values) {
         int omitted = Math.max(0, values.size() - MAX_VALUES_SHOWN);
         return values.stream().skip(omitted).map(String::valueOf)
                 .collect(Collectors.joining(", ", omitted == 0 ? "[" : "[" + omitted + " earlier, ", "]"));

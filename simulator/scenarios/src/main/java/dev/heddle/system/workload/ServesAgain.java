@@ -1,22 +1,29 @@
 package dev.heddle.system.workload;
 
+import dev.heddle.api.Anomaly;
+import dev.heddle.api.Invocation;
+import dev.heddle.api.OperationType;
+import dev.heddle.api.OperationType.Role;
+import dev.heddle.api.WorkloadDefinition.FinalCheck;
+import dev.heddle.api.WorkloadDefinition.Probe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The condition that a write succeeds, and then a read. That read also shows whether earlier writes have survived. A
- * register is read first too, because the write would hide a loss.
+ * register is read first too, because the write would hide a loss. The holders of a lock release it meanwhile.
  *
- * @param groups the indexes of some nodes, of which one must serve, for each group
+ * @param groups some nodes, of which one must serve, for each group
  */
-record ServesAgain(OperationText texts, List<List<Integer>> groups) implements FinalCheck {
+record ServesAgain(OperationTypes types, List<List<String>> groups) implements FinalCheck {
     static final String ID = "serves-again";
 
     @Override
     public Optional<Anomaly> unmet(List<Invocation> operations, List<Invocation> probes) {
-        for (List<Integer> group : groups) {
+        for (List<String> group : groups) {
             Optional<String> type = awaitedType(group, probes);
             if (type.isPresent()) {
                 return Optional.of(lastAttempts(type.get(), group, probes));
@@ -25,11 +32,11 @@ record ServesAgain(OperationText texts, List<List<Integer>> groups) implements F
         return Optional.empty();
     }
 
-    private static Anomaly lastAttempts(String type, List<Integer> group, List<Invocation> probes) {
+    private static Anomaly lastAttempts(String type, List<String> group, List<Invocation> probes) {
         List<Invocation> attempts = new ArrayList<>();
-        for (int node : group) {
+        for (String node : group) {
             List<Invocation> sent = probes.stream()
-                    .filter(one -> one.command.node() == node && one.operation.type().equals(type)).toList();
+                    .filter(one -> one.node().equals(node) && one.operation().type().equals(type)).toList();
             // The very last one may not have had the time for a reply.
             last(sent, Invocation::hasReply).or(() -> sent.stream().findFirst()).ifPresent(attempts::add);
         }
@@ -42,26 +49,29 @@ record ServesAgain(OperationText texts, List<List<Integer>> groups) implements F
         return some.stream().filter(wanted).reduce((earlier, later) -> later);
     }
 
-    private Optional<String> awaitedType(List<Integer> group, List<Invocation> probes) {
+    private Optional<String> awaitedType(List<String> group, List<Invocation> probes) {
         List<Invocation> served =
-                probes.stream().filter(one -> one.hasSucceeded() && group.contains(one.command.node())).toList();
-        List<Invocation> writes = served.stream().filter(Invocation::isWrite).toList();
-        boolean overwrites = texts.stores(OperationText.COMPARE_AND_SET);
-        if (overwrites && served.stream().noneMatch(Invocation::isRead)) {
-            return Optional.of(texts.readType());
+                probes.stream().filter(one -> one.hasSucceeded() && group.contains(one.node())).toList();
+        List<Invocation> changes = served.stream().filter(one -> !one.isRead() && one.role() != Role.RELEASE).toList();
+        Optional<String> read = types.firstWith(Role.READ).map(OperationType::name);
+        if (types.overwrites() && read.isPresent() && served.stream().noneMatch(Invocation::isRead)) {
+            return read;
         }
-        if (writes.isEmpty()) {
-            return Optional.of(texts.writeType());
+        if (changes.isEmpty() && types.change().isPresent()) {
+            return types.change().map(OperationType::name);
         }
         boolean hasRead = served.stream().filter(Invocation::isRead)
-                .anyMatch(read -> writes.stream().anyMatch(write -> write.precedes(read)));
-        return hasRead ? Optional.empty() : Optional.of(texts.readType());
+                .anyMatch(one -> changes.isEmpty() || changes.stream().anyMatch(change -> change.precedes(one)));
+        return hasRead ? Optional.empty() : read;
     }
 
     @Override
     public List<Probe> next(List<Invocation> operations, List<Invocation> probes) {
         List<Probe> next = new ArrayList<>();
-        for (List<Integer> group : groups) {
+        types.firstWith(Role.RELEASE).ifPresent(release -> Holds
+                .open(Stream.concat(operations.stream(), probes.stream()).toList())
+                .forEach(acquire -> next.add(new Probe(release.name(), acquire.node()))));
+        for (List<String> group : groups) {
             awaitedType(group, probes).ifPresent(type -> group.forEach(node -> next.add(new Probe(type, node))));
         }
         return next;

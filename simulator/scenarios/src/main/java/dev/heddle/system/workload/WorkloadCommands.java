@@ -3,28 +3,30 @@ package dev.heddle.system.workload;
 import dev.heddle.api.Client;
 import dev.heddle.api.ClientWorkload;
 import dev.heddle.api.Commands;
+import dev.heddle.api.Invocation;
 import dev.heddle.api.Operation;
+import dev.heddle.api.OperationType;
 import dev.heddle.api.RandomSource;
 import dev.heddle.api.Result;
+import dev.heddle.api.WorkloadDefinition;
+import dev.heddle.api.WorkloadDefinition.FinalCheck;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.support.text.StableText;
-import dev.heddle.invariants.linearizability.Linearizability;
 import dev.heddle.system.reflection.Hooks;
+import dev.heddle.system.workload.definitions.Definitions;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** The commands of a ready-made workload, and its invariants. */
+/** The commands of a workload, and its invariants. */
 public final class WorkloadCommands implements Commands {
-    private static final double READ_SHARE = 0.35;
-    private static final double COMPARE_AND_SET_SHARE = 0.5;
     /** The share of an operator's actions in asynchronous time, which has no nemesis to mix them in. */
     private static final double ACTION_SHARE = 0.15;
 
     public final ClientWorkload.Settings settings;
     final OperationText texts;
+    private final ClientWorkload.Defined defined;
     private final Nodes nodes;
     private final boolean drawsActions;
 
@@ -34,12 +36,14 @@ public final class WorkloadCommands implements Commands {
      * @param members those of the application
      * @param receivers those that perform operations
      */
-    public record Nodes(List<String> all, List<String> members, List<String> receivers) {}
+    public record Nodes(List<String> members, List<String> receivers) {}
 
     public WorkloadCommands(ClientWorkload.Settings settings, Nodes nodes, boolean isAsynchronous) {
         this.settings = settings;
         this.nodes = nodes;
-        texts = new OperationText(settings);
+        defined = Definitions.of(settings.data, nodes.receivers);
+        texts = new OperationText(settings,
+                new OperationTypes(Hooks.required("the workload's types()", defined.definition()::types)));
         drawsActions = isAsynchronous && !settings.actions.isEmpty();
     }
 
@@ -49,49 +53,35 @@ public final class WorkloadCommands implements Commands {
 
     /** Returns the check of the data, and {@code serves-again}. */
     public List<Invariant> invariants() {
-        List<Integer> receivers = receiversAfter(List.of());
-        Function<List<Integer>, FinalCheck> serving = members -> new ServesAgain(texts,
+        Function<List<String>, Optional<FinalCheck>> serving = members -> Optional.of(new ServesAgain(texts.types,
                 settings.everyNodeServes && !members.isEmpty()
                         ? members.stream().map(List::of).toList()
-                        : List.of(receivers));
-        Invariant servesAgain = new WorkloadInvariant(ServesAgain.ID, this, Optional.empty(), Optional.of(serving));
-        boolean isExactlyOnce = settings.model == ClientWorkload.Model.EXACTLY_ONCE_QUEUE;
-        BiFunction<WorkloadHistory, Integer, KeyCheck> deliveries =
-                (history, key) -> new DeliveryCheck(history, isExactlyOnce);
-        Invariant ofData = switch (settings.model) {
-            case LIST -> linearizability(ListCheck::new);
-            case REGISTER -> linearizability(RegisterCheck::new);
-            case SET -> new WorkloadInvariant(
-                    SetConverges.ID, this, Optional.of(deliveries), Optional.of(SetConverges::new));
-            case AT_LEAST_ONCE_QUEUE, EXACTLY_ONCE_QUEUE -> new WorkloadInvariant(
-                    QueueDrains.ID, this, Optional.of(deliveries), Optional.of(members -> new QueueDrains(receivers)));
-        };
+                        : List.of(nodes.receivers)));
+        Invariant servesAgain = new WorkloadInvariant(ServesAgain.ID, this, _ -> _ -> Optional.empty(), serving);
+        WorkloadDefinition data = defined.definition();
         // A system that does not serve at all has not lost any data.
-        return List.of(servesAgain, ofData);
+        return List.of(servesAgain,
+                new WorkloadInvariant(defined.property(), this, data::replyCheck, data::finalCheck));
     }
 
-    /** Returns the indexes of the nodes that perform operations, except those that an operator may have removed. */
-    List<Integer> receiversAfter(List<Invocation> actions) {
-        return nodes.receivers.stream().filter(node -> !isWeakened(node, actions)).map(nodes.all::indexOf).toList();
+    /** Returns the nodes that perform operations, except those that an operator may have removed. */
+    List<String> receiversAfter(List<Invocation> actions) {
+        return nodes.receivers.stream().filter(node -> !isWeakened(node, actions)).toList();
     }
 
     private boolean isWeakened(String node, List<Invocation> actions) {
-        List<Invocation> onNode = actions.stream().filter(one -> one.operation.member().equals(node)).toList();
+        List<Invocation> onNode = actions.stream().filter(one -> one.operation().member().equals(node)).toList();
         for (Invocation one : onNode) {
             Optional<String> undo = settings.actions.stream()
-                    .filter(action -> action.name().equals(one.operation.type())).findFirst()
+                    .filter(action -> action.name().equals(one.operation().type())).findFirst()
                     .flatMap(ClientWorkload.Action::undo);
             boolean isUndone = onNode.stream().anyMatch(later -> later.hasSucceeded() && one.precedes(later)
-                    && undo.equals(Optional.of(later.operation.type())));
+                    && undo.equals(Optional.of(later.operation().type())));
             if (undo.isPresent() && !one.hasFailed() && !isUndone) {
                 return true;
             }
         }
         return false;
-    }
-
-    private Invariant linearizability(BiFunction<WorkloadHistory, Integer, KeyCheck> check) {
-        return new WorkloadInvariant(Linearizability.ID, this, Optional.of(check), Optional.empty());
     }
 
     @Override
@@ -101,12 +91,9 @@ public final class WorkloadCommands implements Commands {
             return action + " " + nodes.members.get(random.between(0, nodes.members.size() - 1));
         }
         int key = random.between(1, settings.keys);
-        if (random.chance(READ_SHARE)) {
-            return texts.of(texts.readType(), key);
-        }
-        boolean isConditional = texts.stores(OperationText.COMPARE_AND_SET) && random.chance(COMPARE_AND_SET_SHARE);
-        String type = isConditional ? OperationText.COMPARE_AND_SET : texts.writeType();
-        return texts.of(new Operation(type, key, random.number(), OperationText.UNSET, ""));
+        OperationType type = texts.types.draw(random);
+        int value = OperationTypes.hasValue(type) ? random.number() : 0;
+        return texts.of(new Operation(type.name(), key, value, OperationText.UNSET, ""));
     }
 
     /** Returns the message for an actor, or else the {@link Operation} itself. */

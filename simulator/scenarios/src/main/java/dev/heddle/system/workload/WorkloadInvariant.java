@@ -1,13 +1,22 @@
 package dev.heddle.system.workload;
 
+import dev.heddle.api.Anomaly;
+import dev.heddle.api.Invocation;
+import dev.heddle.api.KeyHistory;
+import dev.heddle.api.OperationType;
+import dev.heddle.api.WorkloadDefinition.FinalCheck;
+import dev.heddle.api.WorkloadDefinition.Probe;
+import dev.heddle.api.WorkloadDefinition.ReplyCheck;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
+import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.LoggedError;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.system.reflection.Hooks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -15,19 +24,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * An invariant of a workload, which applies a check after each reply, a final check, or both to each key.
+ * An invariant of a workload, which applies a check after each reply, and perhaps a final check, to each key.
  *
  * @param safety creates the check of a key
- * @param liveness creates the final check, given the indexes of the nodes that must still take part
+ * @param liveness creates the final check, given the nodes that must still take part
  */
-record WorkloadInvariant(String id, WorkloadCommands commands,
-        Optional<BiFunction<WorkloadHistory, Integer, KeyCheck>> safety,
-        Optional<Function<List<Integer>, FinalCheck>> liveness) implements Invariant {
+record WorkloadInvariant(String id, WorkloadCommands commands, Function<KeyHistory, ReplyCheck> safety,
+        Function<List<String>, Optional<FinalCheck>> liveness) implements Invariant {
     /** The number of operations that a node which never replies gets in a recovery phase. */
     private static final int ATTEMPTS_WITHOUT_REPLY = 6;
 
@@ -38,17 +47,40 @@ record WorkloadInvariant(String id, WorkloadCommands commands,
 
     @Override
     public Duration within() {
-        return liveness.isPresent() ? commands.settings.within : null;
+        return hasFinalCheck() ? commands.settings.within : null;
     }
 
     @Override
     public String needs() {
-        return liveness.isPresent() ? "a recovery phase in which all links work" : "a read that succeeds";
+        return hasFinalCheck()
+                ? "a recovery phase in which all links work"
+                : "a " + commands.texts.types.observer().name() + " that succeeds";
+    }
+
+    private boolean hasFinalCheck() {
+        return hook(() -> liveness.apply(commands.receiversAfter(List.of()))).isPresent();
+    }
+
+    private <T> T hook(Supplier<T> check) {
+        return Hooks.required("the check of " + id, check);
+    }
+
+    private Violation violationOf(Anomaly anomaly) {
+        OperationText texts = commands.texts;
+        List<RecordedInvocation> proof = anomaly.proof().stream().map(RecordedInvocation.class::cast).toList();
+        List<String> values = proof.stream().filter(one -> one.operation().value() > 0)
+                .map(one -> texts.of(one.operation())).toList();
+        Map<Integer, String> byNumber = new TreeMap<>();
+        proof.forEach(one -> byNumber.put(one.command.operation(), texts.of(one.operation())));
+        String sentence = hook(() -> anomaly.format().formatted(proof.stream().map(texts::describe).toArray()));
+        return Violation.of(id, proof.stream().map(Invocation::node).toList(), sentence)
+                .with(Evidence.ofOperations(values, byNumber));
     }
 
     private final class HistoryMonitor implements EventMonitor {
         private final WorkloadHistory history = commands.newHistory();
-        private final Map<Integer, KeyCheck> checks = new HashMap<>();
+        private final boolean hasFinalCheck = hasFinalCheck();
+        private final Map<Integer, ReplyCheck> checks = new HashMap<>();
         /** The keys that have met the final check in this round. Later operations may disturb them again. */
         private final BitSet met = new BitSet();
         /** The position of the first event of this round. */
@@ -56,36 +88,36 @@ record WorkloadInvariant(String id, WorkloadCommands commands,
         /** The number of events when the final check was last applied. */
         private int checkedEvents;
         private long servedNanos;
-        private boolean hasRead;
+        private boolean hasObserved;
         private boolean hasRecovered;
 
         @Override
         public Violation afterStep(Cluster cluster, int acted) {
-            for (Optional<Invocation> replied = history.readUntilReply(cluster); replied.isPresent();
+            for (Optional<RecordedInvocation> replied = history.readUntilReply(cluster); replied.isPresent();
                     replied = history.readUntilReply(cluster)) {
-                if (replied.get().isWrite() && replied.get().hasSucceeded()) {
+                if (!replied.get().isRead() && !replied.get().isAction() && replied.get().hasSucceeded()) {
                     servedNanos = cluster.nowNanos();
                 }
                 Optional<Anomaly> anomaly = check(replied.get());
                 if (anomaly.isPresent()) {
-                    return anomaly.get().asViolation(id, commands.texts, cluster);
+                    return violationOf(anomaly.get());
                 }
             }
             return null;
         }
 
-        private Optional<Anomaly> check(Invocation replied) {
-            if (safety.isEmpty() || !(replied.isRead() || replied.isWrite())) {
+        private Optional<Anomaly> check(RecordedInvocation replied) {
+            if (replied.isAction()) {
                 return Optional.empty();
             }
-            hasRead |= replied.isRead() && replied.hasSucceeded();
-            return checks.computeIfAbsent(replied.operation.key(), key -> safety.get().apply(history, key))
-                    .afterReply(replied);
+            hasObserved |= replied.hasSucceeded() && replied.role() == commands.texts.types.observer().role();
+            return hook(() -> checks.computeIfAbsent(replied.operation().key(), key -> safety.apply(history.on(key)))
+                    .afterReply(replied));
         }
 
         @Override
         public boolean awaits(Cluster cluster) {
-            if (liveness.isEmpty() || !cluster.isInRecoveryPhase() || hasCutLink(cluster)) {
+            if (!hasFinalCheck || !cluster.isInRecoveryPhase() || hasCutLink(cluster)) {
                 return false;
             }
             if (checkedEvents != cluster.clients().size()) {
@@ -112,16 +144,20 @@ record WorkloadInvariant(String id, WorkloadCommands commands,
         }
 
         private Optional<Anomaly> unmet(int key) {
-            return finalCheck().unmet(operations(key, false), operations(key, true));
+            return hook(() -> finalCheck().unmet(operations(key, false), operations(key, true)));
         }
 
         private FinalCheck finalCheck() {
-            return liveness.orElseThrow().apply(commands.receiversAfter(history.actions()));
+            return liveness.apply(commands.receiversAfter(history.actions())).orElseThrow();
         }
 
         private List<Invocation> operations(int key, boolean areProbes) {
-            return history.on(key).stream().filter(one -> areProbes == (one.isInRecovery && one.beganAt >= roundBegin))
-                    .toList();
+            return history.on(key).recorded.stream().filter(one -> areProbes == isProbe(one))
+                    .map(Invocation.class::cast).toList();
+        }
+
+        private boolean isProbe(RecordedInvocation one) {
+            return one.isInRecovery && one.beganAt() >= roundBegin;
         }
 
         @Override
@@ -136,11 +172,10 @@ record WorkloadInvariant(String id, WorkloadCommands commands,
             }
             List<Query> queries = new ArrayList<>();
             for (int key : openKeys().toArray()) {
-                List<Invocation> probes = operations(key, true);
-                for (FinalCheck.Probe probe : finalCheck().next(operations(key, false), probes)) {
-                    if (probes.stream().noneMatch(sent -> isAwaitedFrom(probe.node(), sent, cluster))) {
-                        queries.add(new Query(Workload.PROBER, List.of(cluster.name(probe.node())),
-                                commands.texts.of(probe.type(), key)));
+                for (Probe probe : hook(() -> finalCheck().next(operations(key, false), operations(key, true)))) {
+                    if (history.on(key).recorded.stream().noneMatch(sent -> delays(sent, probe, cluster))) {
+                        queries.add(new Query(Workload.PROBER, List.of(probe.node()),
+                                hook(() -> commands.texts.of(probe.type(), key))));
                     }
                 }
             }
@@ -148,15 +183,20 @@ record WorkloadInvariant(String id, WorkloadCommands commands,
         }
 
         /** A client waits for a node's reply, so that it does not overload a system that is catching up. */
-        private boolean isAwaitedFrom(int node, Invocation sent, Cluster cluster) {
+        private boolean delays(RecordedInvocation sent, Probe probe, Cluster cluster) {
+            if (!isProbe(sent) || sent.hasReply() || !sent.node().equals(probe.node())) {
+                return false;
+            }
+            // An acquire may wait for the very release that is to be sent.
+            boolean isOtherType = !sent.operation().type().equals(probe.type());
             long patienceNanos = commands.settings.within.toNanos() / ATTEMPTS_WITHOUT_REPLY;
-            return sent.command.node() == node && !sent.hasReply()
+            return !(isOtherType && sent.role() == OperationType.Role.ACQUIRE)
                     && cluster.nowNanos() - sent.beganNanos < patienceNanos;
         }
 
         @Override
         public Violation atEnd(Cluster cluster, boolean afterRecovery) {
-            if (!afterRecovery || liveness.isEmpty() || hasCutLink(cluster)) {
+            if (!afterRecovery || !hasFinalCheck || hasCutLink(cluster)) {
                 return null;
             }
             hasRecovered = true;
@@ -165,13 +205,14 @@ record WorkloadInvariant(String id, WorkloadCommands commands,
                 askAboutUnknownOutcomes(cluster);
                 return null;
             }
-            return LoggedError.addSymptom(unmet.get().asViolation(id, commands.texts, cluster), cluster, servedNanos);
+            return LoggedError.addSymptom(violationOf(unmet.get()), cluster, servedNanos);
         }
 
         private void askAboutUnknownOutcomes(Cluster cluster) {
             IntStream.rangeClosed(1, commands.settings.keys).boxed()
-                    .flatMap(key -> finalCheck().doubt(operations(key, false), operations(key, true)).stream())
-                    .findFirst().map(anomaly -> anomaly.asViolation(id, commands.texts, cluster))
+                    .flatMap(key -> hook(() -> finalCheck().doubt(operations(key, false), operations(key, true)))
+                            .stream())
+                    .findFirst().map(WorkloadInvariant.this::violationOf)
                     .ifPresent(doubt -> cluster
                             .question(new Violation(id, doubt.nodes(), "unknown outcome", doubt.description())));
         }
@@ -184,7 +225,7 @@ record WorkloadInvariant(String id, WorkloadCommands commands,
 
         @Override
         public boolean judged() {
-            return liveness.isPresent() ? hasRecovered : hasRead;
+            return hasFinalCheck ? hasRecovered : hasObserved;
         }
     }
 }

@@ -10,9 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.api.ClientWorkload;
 import dev.heddle.api.Property;
+import dev.heddle.api.Result;
 import dev.heddle.api.Scenario;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Query;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.system.ScriptedCluster;
 import java.time.Duration;
 import java.util.List;
@@ -176,5 +178,72 @@ class WorkloadChecksTest {
                 .check(Property.staysAvailable(Duration.ofSeconds(1)));
         assertThrows(IllegalArgumentException.class, () -> new ScriptedCluster(withCommands));
         assertThrows(IllegalArgumentException.class, () -> new ScriptedCluster(repeating));
+    }
+
+    @Test
+    void aLockHasOneHolderAmongTheProcessesThatRun() {
+        ScriptedWorkload lock = new ScriptedWorkload(ClientWorkload.lock(), "mutual-exclusion");
+        lock.then("acquire", ok()).cluster.withdraw(0);
+        lock.end(lock.begin(1, "acquire"), ok());
+        assertEquals(Optional.empty(), lock.violation());
+
+        lock.end(lock.begin(1, "acquire"), ok());
+
+        assertViolation("'acquire 3' on n2 (ok) has succeeded while 'acquire 2' on n2 (ok) still held the lock", lock);
+    }
+
+    @Test
+    void theRecoveryPhaseReleasesWhatIsHeldAlthoughAnAcquireWaits() {
+        ScriptedWorkload lock = new ScriptedWorkload(ClientWorkload.lock(), "serves-again");
+        lock.then("acquire", unknown("timeout")).recover().begin(0, "acquire");
+
+        assertEquals(List.of("release", "acquire"), queries(lock));
+    }
+
+    @Test
+    void aNewSessionMayReadAnOlderList() {
+        ScriptedWorkload stale = new ScriptedWorkload(ClientWorkload.sequentialList(), "sequential-consistency");
+        assertEquals(Optional.empty(), stale.then("append 1", ok()).then("read", ok().inSession(2)).violation());
+        assertViolation("'read' on n1 ([]) misses 'append 1' on n1 (ok), which was acknowledged before the read began",
+                stale.then("read", ok()));
+    }
+
+    @Test
+    void aConsumerGoesOnAfterItsLastRecordAndMustNotSkipOne() {
+        ScriptedWorkload log = new ScriptedWorkload(ClientWorkload.log(), "log-offsets");
+        log.then("append 1", ok(0L)).then("append 2", ok(1L)).then("append 3", ok(2L))
+                .then("poll", Result.records(List.of(0L), List.of(1)));
+
+        assertViolation("'poll from 1' on n1 ([3 at 2]) skips offset 1, where 'append 2' on n1 (ok [1]) had 2",
+                log.then("poll", Result.records(List.of(2L), List.of(3))));
+    }
+
+    @Test
+    void anAcknowledgedRecordMustBePolledInTheEnd() {
+        ScriptedWorkload log = new ScriptedWorkload(ClientWorkload.log(), "log-offsets");
+        assertViolation("no poll has returned the record of 'append 1' on n1 (ok [0]) since the faults stopped",
+                log.then("append 1", ok(0L)).then("poll", Result.records(List.of(0L), List.of(1))).recover()
+                        .then("poll", ok()));
+    }
+
+    @Test
+    void aDequeueThatReturnsALongIsNotTakenForAnEmptyQueue() {
+        assertThrows(HookError.class, () -> queue.then("enqueue 7", ok()).then("dequeue", ok(7L)));
+    }
+
+    @Test
+    void theReleaseOfAnUnknownAcquireMayGiveASemaphoreAnotherPermit() {
+        ScriptedWorkload permits = new ScriptedWorkload(ClientWorkload.semaphore(1), "mutual-exclusion");
+        permits.then("acquire", unknown("timeout")).then("release", ok()).then("acquire", ok()).then("acquire", ok());
+
+        assertEquals(Optional.empty(), permits.violation());
+        assertTrue(permits.then("acquire", ok()).violation().isPresent());
+    }
+
+    @Test
+    void anActionMustNotHaveTheNameOfAnOperation() {
+        HookError error = assertThrows(HookError.class,
+                () -> new ScriptedWorkload(ClientWorkload.log().operator("poll"), "log-offsets"));
+        assertTrue(error.getMessage().contains("called 'poll'; rename the action"), error::getMessage);
     }
 }

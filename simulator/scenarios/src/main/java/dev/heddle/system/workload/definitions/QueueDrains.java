@@ -1,5 +1,9 @@
-package dev.heddle.system.workload;
+package dev.heddle.system.workload.definitions;
 
+import dev.heddle.api.Anomaly;
+import dev.heddle.api.Invocation;
+import dev.heddle.api.WorkloadDefinition.FinalCheck;
+import dev.heddle.api.WorkloadDefinition.Probe;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -11,10 +15,11 @@ import java.util.stream.Stream;
  * The condition that a queue has been found empty, and has delivered the values that it acknowledged before the
  * recovery phase. Each dequeue with an unknown outcome may have taken one of them.
  *
- * @param nodes the indexes of the nodes that perform operations
+ * @param nodes the nodes that perform operations
  */
-record QueueDrains(List<Integer> nodes) implements FinalCheck {
-    static final String ID = "queue-delivers";
+record QueueDrains(List<String> nodes) implements FinalCheck {
+    static final String ENQUEUE = "enqueue";
+    static final String DEQUEUE = "dequeue";
     /** The dequeues beyond the missing values, for duplicates and for values that were never acknowledged. */
     private static final int SPARE_DEQUEUES = 5;
 
@@ -23,7 +28,8 @@ record QueueDrains(List<Integer> nodes) implements FinalCheck {
         List<Invocation> missing = missing(operations, probes);
         // A dequeue that is under way must not excuse the value that it is about to return.
         long unknown = Stream.concat(operations.stream(), probes.stream().filter(Invocation::hasReply))
-                .filter(one -> one.isRead() && (one.isDuplicated || !(one.hasSucceeded() || one.hasFailed()))).count();
+                .filter(one -> one.isRead() && (one.isDuplicated() || !(one.hasSucceeded() || one.hasFailed())))
+                .count();
         if (missing.size() > unknown) {
             return Anomaly.of("%s was never dequeued; " + missing.size() + " acknowledged in all are missing, and "
                     + unknown + " may have gone to a dequeue with an unknown outcome", missing.get(0));
@@ -45,7 +51,7 @@ record QueueDrains(List<Integer> nodes) implements FinalCheck {
         Set<Integer> delivered = Stream.concat(operations.stream(), probes.stream()).filter(Invocation::isRead)
                 .flatMap(dequeue -> dequeue.values().stream()).collect(Collectors.toSet());
         return operations.stream()
-                .filter(one -> one.isWrite() && one.hasSucceeded() && !delivered.contains(one.operation.value()))
+                .filter(one -> one.isWrite() && one.hasSucceeded() && !delivered.contains(one.operation().value()))
                 .toList();
     }
 
@@ -56,13 +62,13 @@ record QueueDrains(List<Integer> nodes) implements FinalCheck {
         return nodes.stream().flatMap(node -> nextFor(node, count, probes).stream()).toList();
     }
 
-    private static List<Probe> nextFor(int node, int count, List<Invocation> probes) {
-        List<Invocation> sent = probes.stream().filter(one -> one.command.node() == node).toList();
+    private static List<Probe> nextFor(String node, int count, List<Invocation> probes) {
+        List<Invocation> sent = probes.stream().filter(one -> one.node().equals(node)).toList();
         Optional<Invocation> lastReplied = sent.stream().filter(Invocation::hasReply).reduce((old, later) -> later);
         if (lastReplied.filter(Invocation::hasSucceeded).isEmpty()) {
-            return List.of(new Probe("enqueue", node));
+            return List.of(new Probe(ENQUEUE, node));
         }
         boolean wasEmpty = lastReplied.get().isRead() && lastReplied.get().values().isEmpty();
-        return Collections.nCopies(wasEmpty ? 1 : count, new Probe(OperationText.DEQUEUE, node));
+        return Collections.nCopies(wasEmpty ? 1 : count, new Probe(DEQUEUE, node));
     }
 }

@@ -1,5 +1,7 @@
-package dev.heddle.system.workload;
+package dev.heddle.system.workload.definitions;
 
+import dev.heddle.api.Anomaly;
+import dev.heddle.api.Invocation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -8,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Consecutive versions of a list or a register, in the only order that the results allow, with their reads. */
 final class VersionChain {
-    /** @param write empty for the initial version */
+    /** @param write empty for the initial version, or to leave the write out */
     private record Version(Optional<Invocation> write, List<Invocation> reads) {}
 
     private final List<Version> versions = new ArrayList<>();
@@ -23,11 +25,11 @@ final class VersionChain {
     }
 
     Optional<Invocation> lastToBegin() {
-        return operations().max(Comparator.comparingInt(one -> one.beganAt));
+        return operations().max(Comparator.comparingInt(Invocation::beganAt));
     }
 
     Optional<Invocation> firstToSucceed() {
-        return operations().min(Comparator.comparingInt(one -> one.succeededAt));
+        return operations().min(Comparator.comparingInt(Invocation::succeededAt));
     }
 
     /** Returns the anomaly if an operation had succeeded before one began that the chain puts earlier. */
@@ -43,7 +45,7 @@ final class VersionChain {
                     }
                 }
                 latest = Stream.concat(latest.stream(), group.stream())
-                        .max(Comparator.comparingInt(one -> one.beganAt));
+                        .max(Comparator.comparingInt(Invocation::beganAt));
             }
         }
         return Optional.empty();

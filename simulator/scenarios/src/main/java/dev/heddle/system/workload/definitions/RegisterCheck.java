@@ -1,7 +1,12 @@
-package dev.heddle.system.workload;
+package dev.heddle.system.workload.definitions;
 
+import dev.heddle.api.Anomaly;
+import dev.heddle.api.Invocation;
+import dev.heddle.api.KeyHistory;
+import dev.heddle.api.WorkloadDefinition.ReplyCheck;
 import dev.heddle.harness.world.error.HookError;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,11 +25,12 @@ import java.util.stream.Stream;
  * history is linearizable if each chain agrees with real time, and no two chains must both precede the other. A write
  * with an unknown outcome counts only if its value was seen.
  */
-final class RegisterCheck implements KeyCheck {
+final class RegisterCheck implements ReplyCheck {
+    static final String COMPARE_AND_SET = "compare-and-set";
     private static final int INITIAL = 0;
 
-    private final WorkloadHistory history;
-    private final int key;
+    private final KeyHistory history;
+    private final Origins origins;
     private final Map<Integer, List<Invocation>> readsByValue = new HashMap<>();
     /** The values that the register is known to have held. */
     private final SortedSet<Integer> held = new TreeSet<>();
@@ -36,22 +42,31 @@ final class RegisterCheck implements KeyCheck {
     /** The first and the last moment that a chain must include. */
     private record Span(Invocation firstToSucceed, Invocation lastToBegin) {}
 
-    RegisterCheck(WorkloadHistory history, int key) {
+    RegisterCheck(KeyHistory history) {
         this.history = history;
-        this.key = key;
+        origins = new Origins(history);
+    }
+
+    /** Returns the value that the latest successful operation has stored or read. */
+    static int lastSeen(KeyHistory history) {
+        return history.operations().stream()
+                .filter(one -> one.hasSucceeded() && (one.isWrite() || one.values().size() == 1))
+                .max(Comparator.comparingInt(Invocation::succeededAt))
+                .map(one -> one.isWrite() ? one.operation().value() : Math.max(0, one.values().getFirst()))
+                .orElse(INITIAL);
     }
 
     @Override
     public Optional<Anomaly> afterReply(Invocation replied) {
         if (!replied.hasSucceeded()) {
-            int value = replied.operation.value();
-            return held.contains(value) ? history.checkOrigin(value, witnesses.get(value)) : Optional.empty();
+            int value = replied.operation().value();
+            return Optional.ofNullable(witnesses.get(value)).flatMap(witness -> origins.check(value, witness));
         }
         if (replied.isRead() && replied.values().size() != 1) {
             throw HookError.wrong("the workload", "has a read with " + replied.values().size()
-                    + " values; return Result.ok(value), with 0 for a register that was never written");
+                    + " values; return Result.ok(value) with an int, and 0 if nothing was written");
         }
-        int value = replied.isRead() ? replied.values().get(0) : replied.operation.value();
+        int value = replied.isRead() ? replied.values().get(0) : replied.operation().value();
         if (replied.isRead()) {
             readsByValue.computeIfAbsent(value, first -> new ArrayList<>()).add(replied);
         }
@@ -64,20 +79,20 @@ final class RegisterCheck implements KeyCheck {
         Invocation witness = observer;
         int value = newest;
         while (value != INITIAL && !held.contains(value)) {
-            Optional<Anomaly> invented = history.checkOrigin(value, witness);
+            Optional<Anomaly> invented = origins.check(value, witness);
             if (invented.isPresent()) {
                 return invented;
             }
             held.add(value);
             added.add(value);
             witnesses.put(value, witness);
-            witness = writerOf(value);
+            witness = origins.writerOf(value);
             if (!isConditional(witness)) {
                 return Optional.empty();
             }
-            value = witness.operation.expected();
+            value = witness.operation().expected();
             Invocation rival = successors.put(value, witness);
-            boolean mayRecur = history.writerOf(value, key).filter(write -> write.isDuplicated).isPresent();
+            boolean mayRecur = history.writerOf(value).filter(write -> write.isDuplicated()).isPresent();
             if (rival != null && !mayRecur) {
                 return Anomaly.of("%s and %s have both replaced the same value", rival, witness, observer);
             }
@@ -90,7 +105,7 @@ final class RegisterCheck implements KeyCheck {
     private Optional<Anomaly> checkRealTime() {
         // A write that takes effect twice no longer identifies one version, so its chain is left out.
         VersionChain initial = hasDuplicate(INITIAL) ? new VersionChain() : chainFrom(INITIAL);
-        List<VersionChain> others = held.stream().filter(value -> !isConditional(writerOf(value)))
+        List<VersionChain> others = held.stream().filter(value -> !isConditional(origins.writerOf(value)))
                 .filter(value -> !hasDuplicate(value)).map(this::chainFrom).toList();
         Optional<Anomaly> anomaly = initial.checkRealTime();
         List<Span> spans = new ArrayList<>();
@@ -127,24 +142,20 @@ final class RegisterCheck implements KeyCheck {
 
     private boolean hasDuplicate(int first) {
         Stream<Invocation> replacements =
-                Stream.iterate(successors.get(first), Objects::nonNull, one -> successors.get(one.operation.value()));
-        return Stream.concat(history.writerOf(first, key).stream(), replacements).anyMatch(one -> one.isDuplicated);
+                Stream.iterate(successors.get(first), Objects::nonNull, one -> successors.get(one.operation().value()));
+        return Stream.concat(history.writerOf(first).stream(), replacements).anyMatch(one -> one.isDuplicated());
     }
 
     private VersionChain chainFrom(int first) {
         VersionChain chain = new VersionChain();
-        chain.add(history.writerOf(first, key), readsByValue.getOrDefault(first, List.of()));
-        for (Invocation next = successors.get(first); next != null; next = successors.get(next.operation.value())) {
-            chain.add(Optional.of(next), readsByValue.getOrDefault(next.operation.value(), List.of()));
+        chain.add(history.writerOf(first), readsByValue.getOrDefault(first, List.of()));
+        for (Invocation next = successors.get(first); next != null; next = successors.get(next.operation().value())) {
+            chain.add(Optional.of(next), readsByValue.getOrDefault(next.operation().value(), List.of()));
         }
         return chain;
     }
 
     private static boolean isConditional(Invocation write) {
-        return write.operation.type().equals(OperationText.COMPARE_AND_SET);
-    }
-
-    private Invocation writerOf(int value) {
-        return history.writerOf(value, key).orElseThrow();
+        return write.operation().type().equals(COMPARE_AND_SET);
     }
 }

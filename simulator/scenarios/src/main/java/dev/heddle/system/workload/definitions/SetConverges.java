@@ -1,5 +1,9 @@
-package dev.heddle.system.workload;
+package dev.heddle.system.workload.definitions;
 
+import dev.heddle.api.Anomaly;
+import dev.heddle.api.Invocation;
+import dev.heddle.api.WorkloadDefinition.FinalCheck;
+import dev.heddle.api.WorkloadDefinition.Probe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,21 +12,30 @@ import java.util.Optional;
  * The condition that the latest reads of all nodes agree on the values from before the recovery phase, and have the
  * acknowledged ones.
  *
- * @param nodes the indexes of the nodes that perform operations
+ * @param noun the name of the data in messages
+ * @param nodes the nodes that perform operations
  */
-record SetConverges(List<Integer> nodes) implements FinalCheck {
-    static final String ID = "set-converges";
+record SetConverges(String noun, List<String> nodes) implements FinalCheck {
+    static final String READ = "read";
+
+    static FinalCheck ofSet(List<String> nodes) {
+        return new SetConverges("set", nodes);
+    }
+
+    static FinalCheck ofList(List<String> nodes) {
+        return new SetConverges("list", nodes);
+    }
 
     @Override
     public Optional<Anomaly> unmet(List<Invocation> operations, List<Invocation> probes) {
         List<Invocation> reads = new ArrayList<>();
-        for (int node : nodes) {
+        for (String node : nodes) {
             List<Invocation> sent =
-                    probes.stream().filter(one -> one.isRead() && one.command.node() == node).toList();
+                    probes.stream().filter(one -> one.isRead() && one.node().equals(node)).toList();
             Optional<Invocation> latest = sent.stream().filter(Invocation::hasSucceeded).reduce((old, later) -> later);
             if (latest.isEmpty()) {
                 return sent.isEmpty()
-                        ? Anomaly.of("the set was not read after the faults")
+                        ? Anomaly.of("the " + noun + " was not read after the faults")
                         : Anomaly.of("no read like %s has succeeded since the faults stopped", sent.get(0));
             }
             reads.add(latest.get());
@@ -31,7 +44,7 @@ record SetConverges(List<Integer> nodes) implements FinalCheck {
     }
 
     private static Optional<Anomaly> check(Invocation add, List<Invocation> reads) {
-        int value = add.operation.value();
+        int value = add.operation().value();
         Optional<Invocation> lacking = reads.stream().filter(read -> !read.values().contains(value)).findFirst();
         if (lacking.isEmpty()) {
             return Optional.empty();
@@ -46,6 +59,6 @@ record SetConverges(List<Integer> nodes) implements FinalCheck {
 
     @Override
     public List<Probe> next(List<Invocation> operations, List<Invocation> probes) {
-        return nodes.stream().map(node -> new Probe(OperationText.READ, node)).toList();
+        return nodes.stream().map(node -> new Probe(READ, node)).toList();
     }
 }
