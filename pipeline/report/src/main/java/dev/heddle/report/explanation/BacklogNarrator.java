@@ -192,11 +192,13 @@ public final class BacklogNarrator {
         // A queue is sampled in the first step of a second, and so a little after its start.
         List<Series> queues = backlogs.stream().map(backlog -> series(growthOf(backlog).label().name(), times,
                 nanos -> backlog.sizeAt(nanos + SECOND_NANOS - 1))).toList();
-        List<Span> faults =
-                traffic.faults().stream().map(fault -> new Span(fault.event().words(UnaryOperator.identity()),
-                        seconds(fault.fromNanos()), seconds(Math.min(fault.toNanos(), traffic.endNanos())))).toList();
-        return new LoadPlot(times.stream().map(BacklogNarrator::seconds).toList(), rates, queues,
-                new LoadPlot.Marks(faults, deadlineNanos.map(BacklogNarrator::seconds)), location);
+        return new LoadPlot(times.stream().map(BacklogNarrator::seconds).toList(), rates, queues, List.of(),
+                new LoadPlot.Marks(faults(), deadlineNanos.map(BacklogNarrator::seconds)), location);
+    }
+
+    List<Span> faults() {
+        return traffic.faults().stream().map(fault -> new Span(fault.event().words(UnaryOperator.identity()),
+                seconds(fault.fromNanos()), seconds(Math.min(fault.toNanos(), traffic.endNanos())))).toList();
     }
 
     private static LongToDoubleFunction rateOf(Traffic.Count count, long stepNanos) {

@@ -29,7 +29,7 @@ final class LibraryLog {
     /** Returns true for a line that explains nothing, or only repeats what other notes say. */
     static boolean isNoise(Note line) {
         return VERBOSE_LEVELS.contains(line.about()) || line.site().callee().equals("poll")
-                || (PRINTED_AS_VERBOSE.matcher(line.value()).lookingAt() && line.about().matches("OUT|ERR"))
+                || (line.about().matches("OUT|ERR") && PRINTED_AS_VERBOSE.matcher(line.value()).lookingAt())
                 || (line.about().equals("INFO") && KAFKA_CLIENT.matcher(line.value()).lookingAt())
                 || Stream.of("No default snapshot store", "Using the Java serializer")
                         .anyMatch(line.value()::startsWith);

@@ -284,7 +284,10 @@ public final class Narrator {
     private Explanation explanation(
             Replays withoutBugs, Map<Schedule, Long> passed, Requester requester, BacklogNarrator backlogs) {
         if (!backlogs.hasBacklogAfterFault()) {
-            return explanation(withoutBugs, passed, requester, List.of());
+            Explanation explanation = explanation(withoutBugs, passed, requester, List.of());
+            return explanation.figures().operations().isEmpty() ? explanation : explanation.with(WorkloadPlot.of(
+                    execution.operations().all().stream().map(WorkloadPlot.Timed::of).toList(),
+                    execution.step(execution.size() - 1).nanos(), backlogs.faults()));
         }
         LoadPlot plot = backlogs.plot(Optional.empty(), backlogs.location().orElse(""));
         return explanation(withoutBugs, passed, requester, backlogs.queues()).with(plot);

@@ -3,6 +3,7 @@ package dev.heddle.report.explanation;
 import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.command.StatedLoad.RecoveryGoal;
 import dev.heddle.harness.inject.fault.Crash;
+import dev.heddle.harness.inject.fault.CrashPoint;
 import dev.heddle.harness.inject.fault.PartitionFault;
 import dev.heddle.harness.inject.fault.Recover;
 import dev.heddle.harness.inject.fault.Shutdown;
@@ -129,11 +130,11 @@ public final class Traffic implements StepListener {
             return ends ? new Fault(fault.event, fault.fromNanos, Math.min(fault.toNanos, endNanos)) : fault;
         });
         boolean isRepair = event instanceof Recover || (event instanceof ExternalAction repair && repair.isRepair());
-        if (event.faultFree() || event.last() || isRepair) {
+        boolean isCrash = event instanceof Crash || event instanceof CrashPoint;
+        if ((event.faultFree() && !isCrash) || event.last() || isRepair) {
             return;
         }
-        boolean needsRepair =
-                event instanceof Crash || event instanceof Shutdown || event instanceof PartitionFault.Partition;
+        boolean needsRepair = isCrash || event instanceof Shutdown || event instanceof PartitionFault.Partition;
         long toNanos = needsRepair ? Fault.UNTIL_REPAIRED : Math.max(endNanos, world.cluster().lastFaultNanos());
         faults.add(new Fault(event, endNanos, toNanos));
     }

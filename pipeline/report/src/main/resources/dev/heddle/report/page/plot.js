@@ -1,4 +1,4 @@
-// The rates and the largest queues of an execution over time. It takes the place of a SequenceDiagram.
+// The rates, the latencies and the largest queues of an execution over time. It takes the place of a SequenceDiagram.
 
 const PLOT_MARGIN = {left: 58, right: 18, top: 8, bottom: 22};
 
@@ -15,7 +15,8 @@ class LoadPlot {
     this.plot = execution.explanation.plot;
     const root = $("sequence");
     root.replaceChildren();
-    this.panels = [["Per second", this.plot.rates, "rate"], ["Waiting", this.plot.queues, "queue"]]
+    this.panels = [["Per second", this.plot.rates, "rate"], ["Waiting", this.plot.queues, "queue"],
+      ["Latency in ms", this.plot.latencies, "queue"]]
       .filter(([, series]) => series.length > 0).map(([title, series, kind]) => this.#panel(title, series, kind, root));
     const key = html("p", "plot-key", null, root);
     for (const fault of this.plot.marks.faults) {
@@ -52,7 +53,7 @@ class LoadPlot {
   #point(index) {
     for (const {series, values, time, cursor, x} of this.panels) {
       series.forEach((line, i) => {
-        values[i].textContent = index < 0 ? "" : line.values[index].toLocaleString("en", {maximumFractionDigits: 1});
+        values[i].textContent = line.values[index]?.toLocaleString("en", {maximumFractionDigits: 1}) ?? "";
       });
       time.textContent = index < 0 ? "" : `at ${this.plot.seconds[index]}s`;
       cursor.setAttribute("visibility", index < 0 ? "hidden" : "visible");
@@ -89,8 +90,14 @@ class LoadPlot {
     }
     if (marks.deadline !== null && marks.deadline <= end) { upright(x(marks.deadline), "deadline"); }
     series.forEach((line, i) => {
-      const points = line.values.map((value, at) => `${x(seconds[at]).toFixed(1)},${y(value).toFixed(1)}`).join(" ");
-      svg("polyline", {points, class: `${kind}-${i}`}, canvas);
+      // The line breaks at an interval without a value. A lone value gets a dash of its own.
+      const runs = [[]];
+      line.values.forEach((value, at) => value === null ? runs.push([]) : runs.at(-1).push([x(seconds[at]), y(value)]));
+      for (const run of runs.filter(each => each.length > 0)) {
+        const corners = run.length > 1 ? run : [-3, 3].map(offset => [run[0][0] + offset, run[0][1]]);
+        const points = corners.map(corner => corner.map(pixels => pixels.toFixed(1)).join()).join(" ");
+        svg("polyline", {points, class: `${kind}-${i}`}, canvas);
+      }
     });
     panel.cursor = upright(0, "cursor");
     panel.cursor.setAttribute("visibility", "hidden");

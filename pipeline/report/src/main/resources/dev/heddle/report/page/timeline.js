@@ -1,5 +1,7 @@
 // The timeline of a long execution in simulated time: one lane for each node, on an axis of time.
 
+/** The labels of the faults that hold a node up for some time. */
+const STALLS = {"pause": "paused", "slow-disk": "slow disk"};
 const MAX_STRIPS = 4;
 const MARKS_PER_LANE = 200;
 /** The gap between labels, as in the style sheet. */
@@ -114,12 +116,12 @@ class Timeline {
     [...new Set(runs.map(rowOf))].slice(0, MAX_STRIPS)
       .forEach(row => this.#strip(runs.filter(span => rowOf(span) === row), () => "runs", track));
     const steps = execution.onLane[index].map(number => execution.step(number));
-    this.#pauses(steps.filter(step => step.kind === "pause"), track);
+    this.#pauses(steps.filter(step => step.kind in STALLS), track);
     this.#marks(steps, track);
   }
 
   #pauses(steps, track) {
-    this.#bands(steps.map(step => ({label: "paused", from: step.step, title: step.words,
+    this.#bands(steps.map(step => ({label: STALLS[step.kind], from: step.step, title: step.words,
       seconds: Math.min(parseFloat(step.event.split(" ").at(-1)), this.end - secondsOf(step))})), () => "bad", track);
   }
 
