@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The way in which an adapter tells Heddle what the members of any Raft do, so that Raft's invariants are checked after
- * every step. Call its methods from the library's listeners; each reports on the node whose code is running. Report
- * whatever the library shows: an invariant without its reports is listed as not checked.
+ * every step. Call its methods from the library's listeners; each reports on the node whose code is running. An
+ * invariant that gets no reports is missing evidence, so skip it if the library does not show what it needs.
  *
  * <pre>{@code
  * var raft = new RaftReporter();

@@ -22,16 +22,10 @@ public final class ReportedInvariants {
                         () -> new MembersCatchUp(catchUp), catchUp));
     }
 
-    /** An invariant that a pass does not need, because an adapter reports only what its library shows. */
     private record Reported(String id, String needs, Supplier<Monitor> monitor, Duration within) implements Invariant {
         @Override
         public Monitor newMonitor() {
             return monitor.get();
-        }
-
-        @Override
-        public boolean builtIn() {
-            return true;
         }
     }
 }
