@@ -89,7 +89,7 @@ public final class Coordinator implements AutoCloseable {
         this.target = target;
         this.options = options;
         world = new World(new WorldOptions(target.nodes(), options.network(), options.timing(),
-                target.preferences().maxClockSkew(), target.serverFaults()));
+                target.preferences().maxClockSkew(), target.serverFaults(), target.lossLimits()));
         options.real().forEach(world.port()::turnOff);
         world.operator().secrets().sampleBy(() -> WorkloadSample.of(target.workload()));
         world.port().calls().classifyBy(command -> target.workload().catalog().kindOf(command));

@@ -5,6 +5,7 @@ import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.schedule.event.CallId;
+import dev.heddle.harness.world.LossLimit;
 import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -75,6 +76,11 @@ public interface Target {
     /** Returns the settings that control how those faults apply to servers. */
     default ServerFaults serverFaults() {
         return ServerFaults.DEFAULT;
+    }
+
+    /** Returns the limits that no execution may exceed, because the system loses data beyond them by design. */
+    default List<LossLimit> lossLimits() {
+        return List.of();
     }
 
     /** Returns the default settings for fuzzing. */

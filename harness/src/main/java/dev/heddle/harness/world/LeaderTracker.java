@@ -2,10 +2,10 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
-import dev.heddle.harness.world.delivery.Packet;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * The nodes that seem to lead a system in simulated time. Faults are aimed at them, and no verdict depends on them.
  *
  * <p>If neither the application nor its platform names a leader, it is the node that has lately opened the most
- * conversations with its peers. Counting messages would not do, because each request has a reply.
+ * conversations with its peers. Counting messages would not do, because each request has a reply. A system without
+ * such a node shows itself if the guess keeps changing before any fault. There is no guess from then on.
  */
 public final class LeaderTracker {
     /** The silence between two nodes after which a message is not taken for a reply. */
@@ -23,6 +24,9 @@ public final class LeaderTracker {
     /** The score that a leader needs, and the factor by which it must exceed those of all other nodes. */
     private static final double LEAD = 1.5;
     private static final long SAMPLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long NAMED_SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** The changes of the guess that the first election may cause. */
+    private static final int CHANGES_AT_START = 1;
 
     /** The sources of knowledge, of which the best one so far is used. */
     private enum Source {
@@ -32,14 +36,17 @@ public final class LeaderTracker {
     /** The time of the last message between each two nodes, with the lower index first. */
     private final long[][] lastMessageNanos;
     private final double[] scores;
+    private final BooleanSupplier isFaultFree;
     private long scoredNanos;
     private long sampledNanos;
     private Source source = Source.TRAFFIC;
     private List<Node> leaders = List.of();
     private long highestTerm;
     private int changes;
+    private int changesWithoutFault;
 
-    LeaderTracker(int nodes) {
+    LeaderTracker(int nodes, BooleanSupplier isFaultFree) {
+        this.isFaultFree = isFaultFree;
         lastMessageNanos = new long[nodes][nodes];
         scores = new double[nodes];
     }
@@ -52,6 +59,7 @@ public final class LeaderTracker {
         source = Source.TRAFFIC;
         leaders = List.of();
         changes = 0;
+        changesWithoutFault = 0;
     }
 
     /** Returns the latest leader, followed by any nodes that coordinate only a part of the system. May be empty. */
@@ -77,13 +85,17 @@ public final class LeaderTracker {
         }
     }
 
-    /** Asks the platform for its leaders, at most once per simulated second. */
-    void sample(Supplier<List<Node>> ofPlatform, long nowNanos) {
-        if (source == Source.APPLICATION || nowNanos - sampledNanos < SAMPLE_NANOS) {
+    /**
+     * Asks the system for its leaders from time to time.
+     *
+     * @param isNamed true if they are the nodes that claim to lead
+     */
+    void sample(Supplier<List<Node>> ofSystem, boolean isNamed, long nowNanos) {
+        if (source == Source.APPLICATION || nowNanos - sampledNanos < (isNamed ? NAMED_SAMPLE_NANOS : SAMPLE_NANOS)) {
             return;
         }
         sampledNanos = nowNanos;
-        List<Node> named = ofPlatform.get();
+        List<Node> named = ofSystem.get();
         if (!named.isEmpty()) {
             update(Source.PLATFORM, named);
         }
@@ -91,10 +103,12 @@ public final class LeaderTracker {
 
     /** Records that a message has arrived. */
     void notice(Message message, long nowNanos) {
-        Node from = message.from().node();
+        if (source != Source.TRAFFIC || changesWithoutFault > CHANGES_AT_START || !message.isBetweenNodes()) {
+            return;
+        }
+        Node from = message.from().requireNode();
         Node to = message.to().requireNode();
-        boolean hasData = !(message instanceof Packet packet) || packet.length() > 0;
-        if (source != Source.TRAFFIC || !hasData || from == null || from == to || from.isServer() || to.isServer()) {
+        if (from.isServer() || to.isServer()) {
             return;
         }
         long[] row = lastMessageNanos[Math.min(from.index(), to.index())];
@@ -118,8 +132,17 @@ public final class LeaderTracker {
         }
         scores[opener.index()]++;
         if (opener != first() && scores[opener.index()] >= LEAD * bestOther) {
-            update(Source.TRAFFIC, List.of(opener));
+            guess(opener);
         }
+    }
+
+    private void guess(Node leader) {
+        if (leaders.isEmpty() || !isFaultFree.getAsBoolean()) {
+            update(Source.TRAFFIC, List.of(leader));
+            return;
+        }
+        changesWithoutFault++;
+        leaders = changesWithoutFault > CHANGES_AT_START ? List.of() : List.of(leader);
     }
 
     private @Nullable Node first() {

@@ -137,6 +137,11 @@ public interface TargetSystem extends AutoCloseable {
         return List.of();
     }
 
+    /** Returns true if the {@link #leaders} are the application's own word, and cheap to ask for. */
+    default boolean namesLeader() {
+        return false;
+    }
+
     /** Returns the system's stability since the last call. */
     default Stability stability() {
         return Stability.UNKNOWN;

@@ -80,6 +80,7 @@ public final class World {
     private final UnstablePeriods unstablePeriods;
     final List<RaftReport> raftReports = new ArrayList<>();
     private final LeaderTracker leadership;
+    private final FaultModel faultModel;
     private final Supplier<List<Node>> platformLeaders = this::leadersOfPlatform;
     final StepContext context;
     private final ApplicationLog log = new ApplicationLog();
@@ -110,7 +111,8 @@ public final class World {
         clients = new ClientHistory(history, marks);
         failures = new FailureTracker(nodes, context, marks);
         unstablePeriods = new UnstablePeriods(nodes.all(), marks, failures);
-        leadership = new LeaderTracker(size());
+        leadership = new LeaderTracker(size(), failures::faultFree);
+        faultModel = new FaultModel(this, options.lossLimits());
         excuses = new Excuses(marks, contacts, clients,
                 new Excuses.Conditions(options.timing().simulated(), this::isUnderLoad, unstablePeriods));
         network = new Network(options.network(), nodes.all().size(), context::nowNanos, marks);
@@ -131,6 +133,9 @@ public final class World {
 
     private void noteCreation(Pending pending) {
         contacts.created(pending);
+        if (pending instanceof Message message && message.isBetweenNodes()) {
+            message.from().requireNode().countSend();
+        }
         port.calls().created(pending);
         if (log.notes().areWanted()) {
             long delayNanos = pending instanceof Timer timer ? timer.deadlineNanos() - nowNanos() : 0;
@@ -164,6 +169,7 @@ public final class World {
         marks.clear();
         unstablePeriods.clear();
         leadership.clear();
+        faultModel.clear();
         raftReports.clear();
         contacts.clear();
         preemptions.clear();
@@ -202,7 +208,8 @@ public final class World {
         assert !(action instanceof Pending pending) || model().allows(pending) : "the chosen step is not due";
         if (simulated()) {
             unstablePeriods.sample(system, nowNanos());
-            leadership.sample(platformLeaders, nowNanos());
+            leadership.sample(platformLeaders, system.namesLeader(), nowNanos());
+            faultModel.beforeStep(action);
         }
         boolean belongsInSchedule = simulated() ? action instanceof Intervention : phases.isBeforeRecovery();
         history.performed(action, belongsInSchedule);
@@ -249,6 +256,8 @@ public final class World {
             deviations().plan(wakeup);
         } else if (action instanceof Postpone postpone) {
             deviations().plan(postpone);
+        } else if (((Effect) action).mayMiss()) {
+            ((Effect) action).applyTo(this);
         } else {
             marks.refresh();
             ((Effect) action).applyTo(this);
@@ -275,6 +284,10 @@ public final class World {
         if (kind == RaftReport.Kind.LEADS) {
             leadership.report(member, number);
         }
+    }
+
+    public FaultModel faultModel() {
+        return faultModel;
     }
 
     public LeaderTracker leadership() {

@@ -10,16 +10,16 @@ import java.util.List;
  *
  * @param maxClockSkew the maximum offset of a node's clocks that a strategy may choose
  */
-public record WorldOptions(
-        List<String> nodes, NetworkKind network, Timing timing, Duration maxClockSkew, ServerFaults serverFaults) {
+public record WorldOptions(List<String> nodes, NetworkKind network, Timing timing, Duration maxClockSkew,
+        ServerFaults serverFaults, List<LossLimit> lossLimits) {
     public WorldOptions {
         nodes = List.copyOf(nodes);
         checkNames(nodes);
     }
 
-    /** Creates options with the default server faults. */
+    /** Creates options with the default server faults, and without limits on losses. */
     public WorldOptions(List<String> nodes, NetworkKind network, Timing timing, Duration maxClockSkew) {
-        this(nodes, network, timing, maxClockSkew, ServerFaults.DEFAULT);
+        this(nodes, network, timing, maxClockSkew, ServerFaults.DEFAULT, List.of());
     }
 
     /**

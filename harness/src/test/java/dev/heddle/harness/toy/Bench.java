@@ -13,6 +13,8 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.world.LossLimit;
+import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.Stability;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -34,17 +36,23 @@ public final class Bench {
     public final ToyThreads threads;
     public final List<String> log = new ArrayList<>();
     /** Called when a node is stopped. */
+    public Consumer<Node> onStart = node -> {};
     public Consumer<Node> onStop = node -> {};
     /** Supplies the view of a node's state. */
     public Function<Node, NodeView> view = node -> null;
     public Stability stability = Stability.UNKNOWN;
 
     public Bench(int nodes, NetworkKind network, Timing timing) {
+        this(nodes, network, timing, List.of());
+    }
+
+    public Bench(int nodes, NetworkKind network, Timing timing, List<LossLimit> limits) {
         List<String> names = new ArrayList<>();
         for (int i = 1; i <= nodes; i++) {
             names.add("n" + i);
         }
-        world = new World(new WorldOptions(names, network, timing, Duration.ofMillis(500)));
+        world = new World(
+                new WorldOptions(names, network, timing, Duration.ofMillis(500), ServerFaults.DEFAULT, limits));
         threads = new ToyThreads(world);
         world.connect(new Idle());
         world.operator().becomeReady();
@@ -208,6 +216,7 @@ public final class Bench {
         @Override
         public void start(Node node) {
             log.add("start " + node + " " + node.incarnation());
+            onStart.accept(node);
         }
 
         @Override

@@ -46,9 +46,18 @@ class LeaderTrackerTest {
     void theNodeThatOpensTheConversationsLeads() {
         sendHeartbeats("n2");
         assertEquals(List.of(bench.node("n2")), tracker.leaders());
+        bench.cut("n2", "n1");
         sendHeartbeats("n3");
         assertEquals(List.of(bench.node("n3")), tracker.leaders());
         assertEquals(1, tracker.changes());
+    }
+
+    @Test
+    void aGuessThatKeepsChangingWithoutAFaultIsGivenUp() {
+        List.of("n1", "n2", "n3", "n1").forEach(this::sendHeartbeats);
+
+        assertEquals(List.of(), tracker.leaders());
+        assertEquals(0, tracker.changes());
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.heddle.api;
 import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.schedule.NetworkKind;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -83,7 +85,13 @@ public enum Fault {
      * For up to a minute, a thread that syncs one of a node's files is blocked, while the node's other threads run.
      * Needs simulated time.
      */
-    SLOW_DISK;
+    SLOW_DISK,
+    /** A crashed node restarts with an empty disk. Needs {@link #CRASH}; see {@link Scenario#atMost}. */
+    DISK_LOSS;
+
+    /** The usual faults of a replicated system. */
+    public static final Set<Fault> REPLICATED =
+            Collections.unmodifiableSet(EnumSet.of(CRASH, OUTAGE, PARTITION, PAUSE, RESET, HALF_OPEN, SLOW_DISK));
 
     /** Returns the faults that every distributed system should tolerate on the network that the user has chosen. */
     public static Fault[] common(Setup setup) {

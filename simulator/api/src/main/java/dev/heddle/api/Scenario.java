@@ -3,6 +3,7 @@ package dev.heddle.api;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
@@ -256,6 +257,18 @@ public sealed interface Scenario permits ScenarioBuilder {
 
     /** Adds faults that the system must tolerate; there are none by default. */
     Scenario tolerates(Fault... faults);
+
+    /** Adds faults that the system must tolerate, such as {@link Fault#REPLICATED}. */
+    Scenario tolerates(Collection<Fault> faults);
+
+    /**
+     * States how many nodes may suffer a loss at a time, if the system loses data beyond that by design. No search,
+     * minimization or replay exceeds the limit. By default, only disks have one: one node in an execution.
+     *
+     * @param recovery the time for which all nodes must run and reach each other before earlier losses no longer count
+     * @throws IllegalArgumentException if the number or the time is not positive, or the time exceeds 24 days
+     */
+    Scenario atMost(int nodes, Loss loss, Duration recovery);
 
     /**
      * Sets how often the search chooses a kind of event, relative to the delivery of a message: 0 (never) or more.

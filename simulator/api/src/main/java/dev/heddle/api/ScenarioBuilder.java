@@ -6,8 +6,11 @@ import dev.heddle.api.PropertySpec.Eventually;
 import dev.heddle.api.PropertySpec.Sometimes;
 import dev.heddle.api.PropertySpec.Within;
 import dev.heddle.api.ScenarioSpec.CommandSpec;
+import dev.heddle.harness.world.LossLimit;
+import dev.heddle.harness.world.NodeLoss;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
@@ -186,7 +189,26 @@ public abstract sealed class ScenarioBuilder<S extends Scenario> implements Scen
 
     @Override
     public S tolerates(Fault... faults) {
-        spec.faults.addAll(List.of(faults));
+        return tolerates(List.of(faults));
+    }
+
+    @Override
+    public S tolerates(Collection<Fault> faults) {
+        spec.faults.addAll(faults);
+        return self();
+    }
+
+    @Override
+    public S atMost(int nodes, Loss loss, Duration recovery) {
+        if (nodes < 1) {
+            throw new IllegalArgumentException("atMost needs at least one node, was " + nodes
+                    + "; to rule a fault out, do not tolerate it, or give it a weight of 0");
+        }
+        if (recovery.isZero()) {
+            throw new IllegalArgumentException("atMost needs some time in which the system recovers, was 0");
+        }
+        spec.lossLimits.add(
+                new LossLimit(NodeLoss.valueOf(loss.name()), nodes, ScenarioSpec.deadline("recovery", recovery)));
         return self();
     }
 

@@ -34,14 +34,8 @@ class LostDiskTest {
         Path installed = Path.of("pom.xml");
         assertEquals("1 true\n2 true\n23 false", new Simulation(() -> {
             note(recordStart() + " " + Files.deleteIfExists(installed));
-            if (node().incarnation() == 1) {
-                node().loseDisk();
-                // The disk is lost only with the crash.
-                assertEquals("1", Files.readString(LOG));
-                Files.writeString(Path.of("unsynced"), "no power loss is logged for it");
-            }
-        }).with("at 1s crash n1 with power loss", "at 2s recover n1", "at 3s crash n1", "at 4s recover n1")
-                .transcript());
+        }).with("at 1s crash n1", "at 1s lose-disk n1", "at 2s recover n1", "at 3s crash n1",
+                "at 4s recover n1").transcript());
     }
 
     @Test
@@ -50,10 +44,8 @@ class LostDiskTest {
             String starts = recordStart();
             if (node().incarnation() > 1) {
                 note(node() + " " + starts);
-            } else if (node().index() == 1) {
-                Thread.sleep(2_000);
-                SimulatedProcess.current().jvm().world().requireNode("n1").loseDisk();
             }
-        }).with("at 1s crash n1", "at 3s recover n1", "at 4s crash n2", "at 5s recover n2").transcript());
+        }).with("at 1s crash n1", "at 2s lose-disk n1", "at 3s recover n1", "at 4s crash n2", "at 5s recover n2")
+                .transcript());
     }
 }

@@ -62,7 +62,7 @@ class WorkerThreadTest {
                 boolean isWorker = Thread.currentThread() instanceof ForkJoinWorkerThread worker
                         && worker.getPool() == ForkJoinPool.commonPool();
                 // Nobody joins this task, so another thread has to find it.
-                ForkJoinTask<?> unused = ForkJoinTask.adapt(() -> forked.complete(isWorker)).fork();
+                ForkJoinTask<?> _ = ForkJoinTask.adapt(() -> forked.complete(isWorker)).fork();
             });
             note(forked.join());
         }));

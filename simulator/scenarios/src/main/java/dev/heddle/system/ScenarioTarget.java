@@ -15,6 +15,7 @@ import dev.heddle.harness.run.Judge;
 import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.event.CallId;
+import dev.heddle.harness.world.LossLimit;
 import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -145,6 +146,11 @@ final class ScenarioTarget implements Target {
     @Override
     public ServerFaults serverFaults() {
         return definition.serverFaults;
+    }
+
+    @Override
+    public List<LossLimit> lossLimits() {
+        return definition.spec.lossLimits;
     }
 
     @Override

@@ -28,6 +28,11 @@ record ScenarioWorkload(Commands commands, ClientCommands clients, RequestCatalo
     }
 
     @Override
+    public boolean drivesLibrary() {
+        return commands instanceof WorkloadCommands workload && workload.settings.messages == null;
+    }
+
+    @Override
     public boolean isEndless() {
         return commands instanceof WorkloadCommands;
     }

@@ -61,6 +61,11 @@ public interface Workload {
         return false;
     }
 
+    /** Returns true if the commands are calls into a system that an adapter starts, such as a consensus library. */
+    default boolean drivesLibrary() {
+        return false;
+    }
+
     /** Returns true if any number of commands can be checked, so that clients may send them all the time. */
     default boolean isEndless() {
         return false;

@@ -8,10 +8,12 @@ import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.NodeLoss;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,7 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
     /** The suffix that marks a crash line as a power loss. */
     static final String POWER_LOSS = " with power loss";
 
-    private static final Move KILL = new Move.WhileBusy("crash", 0.0005, 0.025) {
+    public static final Move KILL = new Move.WhileBusy("crash", 0.0005, 0.025) {
         @Override
         public List<Event> insertions(List<String> nodes) {
             return nodes.stream().<Event>map(Crash::new).toList();
@@ -38,8 +40,9 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
-            return new Crash(world.nodeSet().thatIs(true, i).name());
+        public @Nullable Action at(World world, int i, Rng rng) {
+            Crash crash = new Crash(world.nodeSet().thatIs(true, i).name());
+            return crash.possible(world) ? crash : null;
         }
 
         @Override
@@ -59,9 +62,10 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             List<Node> nodes = world.nodes().stream().filter(node -> canLosePower(node, world.options())).toList();
-            return new Crash(nodes.get(i).name(), true);
+            Crash crash = new Crash(nodes.get(i).name(), true);
+            return crash.possible(world) ? crash : null;
         }
     };
 
@@ -77,6 +81,30 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
 
     static boolean canLosePower(Node node, WorldOptions options) {
         return node.up() && node.dependsOnPower() && options.serverFaults().allowPowerLoss(node);
+    }
+
+    /** Returns simultaneous crashes within the fault model. A power loss beyond it only kills the process. */
+    public static List<Crash> withinModel(List<Crash> crashes, World world) {
+        List<Crash> kept = new ArrayList<>();
+        List<Node> crashing = new ArrayList<>();
+        List<Node> losingPower = new ArrayList<>();
+        for (Crash crash : crashes) {
+            Node node = world.requireNode(crash.node);
+            if (admits(crashing, node, NodeLoss.PROCESS, world)) {
+                kept.add(new Crash(crash.node, crash.losesPower && admits(losingPower, node, NodeLoss.POWER, world)));
+            }
+        }
+        return kept;
+    }
+
+    /** Adds a node to the victims of a loss, if the fault model has room for it. */
+    private static boolean admits(List<Node> victims, Node node, NodeLoss loss, World world) {
+        victims.add(node);
+        boolean isAllowed = world.faultModel().allows(victims, loss);
+        if (!isAllowed) {
+            victims.removeLast();
+        }
+        return isAllowed;
     }
 
     private static Event read(Form form, String line) {
@@ -112,14 +140,20 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
 
     @Override
     public boolean possible(World world) {
-        return NodeAction.super.possible(world) && !isForbidden(world);
+        return NodeAction.super.possible(world) && !isForbidden(world) && !exceedsModel(world);
     }
 
     @Override
     public @Nullable String blockedReason(World world) {
-        return isForbidden(world)
-                ? "power loss on a server requires Scenario.serversLosePower()"
-                : NodeAction.super.blockedReason(world);
+        if (isForbidden(world)) {
+            return "power loss on a server requires Scenario.serversLosePower()";
+        }
+        return exceedsModel(world) ? "it would exceed the scenario's atMost(…)" : NodeAction.super.blockedReason(world);
+    }
+
+    private boolean exceedsModel(World world) {
+        Node own = world.node(node);
+        return own != null && !world.faultModel().allowsCrash(own, losesPower);
     }
 
     private boolean isForbidden(World world) {
@@ -129,6 +163,7 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
 
     @Override
     public void applyTo(World world, Node own) {
+        world.faultModel().recordCrash(own, losesPower);
         if (losesPower) {
             own.losePower();
         }

@@ -12,7 +12,10 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.disk.DiskPoint;
 import dev.heddle.harness.world.disk.DiskPoint.Operation;
+import dev.heddle.harness.world.disk.NodeDisk;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +33,7 @@ public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) i
     private static final int MAX_COUNT_OF_FILES = 100;
 
     static final Form FORM = new Form("crash n1 during deliver n2 -> n1 MESSAGE #1 after write 1");
-    static final Move KILL = new Move("crash-point", 0.0005, 0.025) {
+    public static final Move KILL = new Move("crash-point", 0.0005, 0.025) {
         @Override
         public int count(World world) {
             return world.model().choices();
@@ -42,7 +45,7 @@ public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) i
         }
     };
 
-    static final Move LOSE_POWER = new Move("power-loss-point", 0.0005, 0.025) {
+    public static final Move LOSE_POWER = new Move("power-loss-point", 0.0005, 0.025) {
         @Override
         public int count(World world) {
             for (int i = 0; i < world.size(); i++) {
@@ -123,16 +126,50 @@ public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) i
         return pending == null ? null : attempt(world, pending, point, losesPower);
     }
 
-    static @Nullable Action attempt(World world, Pending pending, DiskPoint point, boolean losesPower) {
-        if (losesPower && !world.options().serverFaults().allowPowerLoss(pending.receiver().requireNode())) {
+    /** Returns the next step with a crash at a point that it may reach, or null if its node must not crash now. */
+    public static @Nullable Action attempt(World world, Pending pending, DiskPoint point, boolean losesPower) {
+        if (!mayCrash(world, pending, losesPower)) {
             return null;
         }
-        return new FaultDuringDelivery(pending,
-                (same, happened) -> world.operator().crashAt(point, pending, crashed -> {
-                    if (crashed && losesPower) {
-                        pending.receiver().requireNode().losePower();
-                    }
-                    happened.accept(crashed);
-                }), during -> new CrashPoint(during, point, losesPower));
+        return new FaultDuringDelivery(pending, (_, happened) -> prepare(world, pending, point, losesPower, happened),
+                during -> new CrashPoint(during, point, losesPower));
+    }
+
+    /** Like {@link #attempt}, at the write with which {@link NodeDisk#renames} reaches a number. */
+    public static @Nullable Action attemptAtRename(World world, Pending pending, long number, boolean losesPower) {
+        if (!mayCrash(world, pending, losesPower)) {
+            return null;
+        }
+        NodeDisk disk = pending.receiver().requireNode().disk();
+        long before = disk.completed(Operation.WRITE);
+        // The position of that write within the step is known only afterwards.
+        AtomicInteger writes = new AtomicInteger(1);
+        return new FaultDuringDelivery(pending, (_, happened) -> {
+            disk.moveCrashToRename(number);
+            prepare(world, pending, new DiskPoint(Operation.WRITE, Integer.MAX_VALUE), losesPower, crashed -> {
+                writes.set((int) (disk.completed(Operation.WRITE) - before));
+                happened.accept(crashed);
+            });
+        }, during -> new CrashPoint(during, new DiskPoint(Operation.WRITE, writes.get()), losesPower));
+    }
+
+    private static boolean mayCrash(World world, Pending pending, boolean losesPower) {
+        Node node = pending.receiver().node();
+        return node != null && world.faultModel().allowsCrash(node, losesPower)
+                && (!losesPower || world.options().serverFaults().allowPowerLoss(node));
+    }
+
+    private static void prepare(
+            World world, Pending pending, DiskPoint point, boolean losesPower, Consumer<Boolean> happened) {
+        Node node = pending.receiver().requireNode();
+        world.operator().crashAt(point, pending, crashed -> {
+            if (crashed) {
+                world.faultModel().recordCrash(node, losesPower);
+            }
+            if (crashed && losesPower) {
+                node.losePower();
+            }
+            happened.accept(crashed);
+        });
     }
 }

@@ -60,10 +60,18 @@ final class FaultDuringDelivery implements Effect {
     @Override
     public void applyTo(World world) {
         fault.accept(world, happened -> {
+            if (happened) {
+                world.port().marks().refresh();
+            }
             missed = !happened;
             onlyArrived = pending.isQueued();
         });
         world.perform(pending);
+    }
+
+    @Override
+    public boolean mayMiss() {
+        return true;
     }
 
     @Override

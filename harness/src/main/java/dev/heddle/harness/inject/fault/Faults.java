@@ -100,7 +100,8 @@ public final class Faults {
             NewAddress.KIND,
             DnsFaults.KIND,
             Surge.KIND,
-            SLOW_DISK);
+            SLOW_DISK,
+            DiskLoss.KIND);
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
             Stream.of(Command.VERB, Load.VERB, BeginRecovery.VERB, NextRound.VERB, End.VERB, Hold.VERB, Preempt.VERB,

@@ -8,6 +8,7 @@ import dev.heddle.harness.world.WorldOptions;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A simultaneous crash of several nodes, as when a rack loses power. A schedule contains a {@link Crash} for each. */
 public final class Outage {
@@ -18,19 +19,21 @@ public final class Outage {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
-            return crashOf(world.nodeSet().thatIs(true, i), world.options());
+        public @Nullable Action at(World world, int i, Rng rng) {
+            Crash first = crashOf(world.nodeSet().thatIs(true, i), world.options());
+            return Crash.withinModel(List.of(first), world).stream().findFirst().orElse(null);
         }
 
         @Override
         public List<Action> atOnce(World world, Action first, Rng rng) {
-            List<Action> others = new ArrayList<>();
+            List<Crash> others = new ArrayList<>();
             world.nodes().stream().filter(Node::up).map(node -> crashOf(node, world.options())).forEach(others::add);
-            others.remove(first);
+            others.removeIf(other -> other.node().equals(((Crash) first).node()));
             for (int spared = rng.nextInt(others.size()); spared > 0; spared--) {
                 others.remove(rng.nextInt(others.size()));
             }
-            return others;
+            others.addFirst((Crash) first);
+            return Crash.withinModel(others, world).stream().skip(1).map(Action.class::cast).toList();
         }
     };
     public static final FaultKind KIND =

@@ -1,6 +1,7 @@
 package dev.heddle.harness.search.strategy;
 
 import dev.heddle.harness.inject.Move;
+import dev.heddle.harness.inject.fault.Crash;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
@@ -24,10 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class FaultTurns {
     private final Rng rng;
+    private final boolean allowsPowerLoss;
     /** True for the moves whose next fault hits the servers. */
     private final Map<Move, Boolean> serversNext = new HashMap<>();
 
-    FaultTurns(Rng rng) {
+    FaultTurns(FuzzSettings settings, Rng rng) {
+        allowsPowerLoss = settings.allows(Crash.LOSE_POWER.name());
         this.rng = rng;
     }
 
@@ -52,6 +55,10 @@ final class FaultTurns {
             actions.removeIf(other -> hitsServers(other, world) != hitsServers(first, world));
         }
         actions.add(0, first);
+        if (!allowsPowerLoss) {
+            // An outage does not know the user's weights.
+            actions.replaceAll(action -> action instanceof Crash crash ? new Crash(crash.node()) : action);
+        }
         world.history().choseFault(move.name());
         return actions;
     }

@@ -1,6 +1,7 @@
 package dev.heddle.harness.search.strategy;
 
 import dev.heddle.harness.inject.ExternalAction;
+import dev.heddle.harness.inject.fault.Crash;
 import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.support.random.Rng;
@@ -8,6 +9,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -65,6 +67,7 @@ final class Nemesis implements PerturbationSource {
     private final Rng rng;
     private final OpenFaults faults;
     private final OperatorTurns operator;
+    private final RecoveryFaults recoveries;
 
     // Each round draws these parameters anew.
     private final List<Cue> cues;
@@ -86,6 +89,10 @@ final class Nemesis implements PerturbationSource {
     private int leaderChanges;
     /** True if the last change was a fault on the leader. */
     private boolean hasHitLeader;
+    /** The node that has crashed in its recovery since the last change. */
+    private Optional<Node> halfRecovered = Optional.empty();
+    private boolean hasPlannedRestart;
+    private boolean isOver;
 
     Nemesis(RoundContext round, int maxFaults, Links links, Rng rng) {
         this.links = links;
@@ -97,6 +104,7 @@ final class Nemesis implements PerturbationSource {
         boolean hasClients = round.settings().sendsCommands();
         cues = rng.subset(Stream.of(Cue.values()).filter(one -> hasClients || one != Cue.SERVED).toList());
         kindsSeed = rng.nextLong();
+        recoveries = new RecoveryFaults(world, round.settings(), faults, new Rng(~kindsSeed));
         persistence = rng.nextDouble() * ESCALATION;
         moveRate = rng.pick(MOVE_RATES);
         learns = rng.chance(Profile.OFTEN);
@@ -151,12 +159,20 @@ final class Nemesis implements PerturbationSource {
             failoverNanos = Math.min(longestScaleNanos, world.nowNanos() - changeNanos);
             learn(world.nowNanos() - changeNanos);
         }
+        if (hasNewLeader && faultsLeft > 0 && !isOver) {
+            recoveries.afterElection();
+        }
+        recoveries.plan(agenda).ifPresent(victim -> {
+            halfRecovered = Optional.of(victim);
+            faultsLeft = Math.max(0, faultsLeft - 1);
+        });
         boolean isCued = switch (cue) {
             case SERVED -> progress.wasServedAfter(changeNanos);
             case NEW_LEADER -> hasNewLeader;
             case TIME -> false;
         };
-        if (isCued) {
+        if (isCued || (halfRecovered.isPresent() && !hasPlannedRestart)) {
+            hasPlannedRestart = halfRecovered.isPresent();
             cue = Cue.TIME;
             double shortestNanos = Profile.MOMENT_NANOS.quantile(0);
             planChange(agenda, world.nowNanos(),
@@ -183,7 +199,10 @@ final class Nemesis implements PerturbationSource {
             // The system has not reacted, so it must be slower than assumed.
             learn(Math.max(scaleNanos, 2.0 * (nanos - changeNanos)));
         }
-        List<ExternalAction> events = choose(agenda, nanos);
+        List<ExternalAction> events = halfRecovered.map(victim -> recoveries.afterCrashOf(victim, nanos))
+                .orElseGet(() -> recoveries.accompany(choose(agenda, nanos), nanos));
+        halfRecovered = Optional.empty();
+        hasPlannedRestart = false;
         changesLeft--;
         changeNanos = nanos;
         links.clients.surround(nanos, firstVictim(events), agenda);
@@ -192,6 +211,8 @@ final class Nemesis implements PerturbationSource {
             awaitCue(agenda);
         } else {
             cue = Cue.TIME;
+            isOver = true;
+            recoveries.stop();
             links.end.accept(Agenda.later(nanos, aftermathNanos()));
         }
         return events;
@@ -211,14 +232,14 @@ final class Nemesis implements PerturbationSource {
         }
         List<ExternalAction> repairs = faults.repairs();
         if (repairs.isEmpty()) {
-            return strike();
+            return strike(agenda, nanos);
         }
         ExternalAction repair = rng.pick(repairs);
         if (rng.chance(moveRate)) {
             return move(repair, agenda, nanos);
         }
         boolean escalates = rng.chance(progress.wasServedAfter(changeNanos) ? ESCALATION : persistence);
-        List<ExternalAction> fault = escalates ? strike() : List.of();
+        List<ExternalAction> fault = escalates ? strike(agenda, nanos) : List.of();
         return fault.isEmpty() ? faults.repair(repair, fault) : fault;
     }
 
@@ -233,7 +254,7 @@ final class Nemesis implements PerturbationSource {
         return fault;
     }
 
-    private List<ExternalAction> strike() {
+    private List<ExternalAction> strike(Agenda agenda, long nanos) {
         // Which kinds can act is known only when a fault is due.
         List<FaultKind> kinds =
                 new Rng(kindsSeed).subset(OpenFaults.SERIOUS.stream().filter(links.kinds.get()::contains).toList());
@@ -241,7 +262,11 @@ final class Nemesis implements PerturbationSource {
             return List.of();
         }
         Duration length = Duration.ofNanos((long) (scaleNanos * rng.nextLogUniform(SHORTEST_WAIT, LONGEST_WAIT)));
-        return noted(faults.begin(rng.pick(kinds), length));
+        List<ExternalAction> fault = noted(faults.begin(rng.pick(kinds), length));
+        if (fault.size() != 1 || !(fault.getFirst() instanceof Crash crash)) {
+            return fault;
+        }
+        return Stream.concat(fault.stream(), recoveries.stallPeers(crash, length, agenda, nanos).stream()).toList();
     }
 
     /** Records that a fault is about to be injected, and returns it. */

@@ -3,6 +3,7 @@ package dev.heddle.harness.search.strategy;
 import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.fault.Crash;
+import dev.heddle.harness.inject.fault.CrashPoint;
 import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.inject.fault.Outage;
@@ -40,7 +41,7 @@ final class OpenFaults {
         this.world = world;
         this.settings = settings;
         this.rng = rng;
-        turns = new FaultTurns(rng);
+        turns = new FaultTurns(settings, rng);
         victimChoices.addAll(rng.subset(List.of(VictimChoice.values())));
         victimChoices.add(rng.chance(Profile.OFTEN) ? VictimChoice.LEADER : VictimChoice.ANY_ONE);
         sparesClients = rng.chance(Profile.MOSTLY);
@@ -70,10 +71,34 @@ final class OpenFaults {
             return List.of();
         }
         Move form = rng.pick(forms);
-        List<ExternalAction> faults = choose(kind, form, spared);
-        faults = faults.stream().filter(fault -> fault.possible(world) && !open.containsKey(fault)).toList();
+        return add(choose(kind, form, spared), kind, form.name());
+    }
+
+    /** Returns a fault that another source has chosen, or nothing if it is not possible. */
+    List<ExternalAction> add(ExternalAction fault, FaultKind kind) {
+        return add(List.of(fault), kind, kind.id());
+    }
+
+    /** Returns the crashes of as many of some nodes as may crash. */
+    List<ExternalAction> kill(List<Node> nodes) {
+        boolean isAllowed = settings.enables((nodes.size() < 2 ? Crash.KIND : Outage.KIND).id());
+        return add(nodes.stream().filter(_ -> isAllowed).<ExternalAction>map(node -> new Crash(node.name())).toList(),
+                Crash.KIND, Crash.KIND.id());
+    }
+
+    /** Records that a node has crashed within a step. */
+    void crashed(Node node) {
+        world.history().choseFault(CrashPoint.KILL.name());
+        open.put(new Crash(node.name()), Crash.KIND);
+    }
+
+    private List<ExternalAction> add(List<ExternalAction> chosen, FaultKind kind, String move) {
+        List<Crash> crashes = chosen.stream().filter(Crash.class::isInstance).map(Crash.class::cast).toList();
+        List<? extends ExternalAction> allowed = crashes.isEmpty() ? chosen : Crash.withinModel(crashes, world);
+        List<ExternalAction> faults = allowed.stream().map(ExternalAction.class::cast)
+                .filter(fault -> fault.possible(world) && !open.containsKey(fault)).toList();
         if (!faults.isEmpty()) {
-            world.history().choseFault(form.name());
+            world.history().choseFault(move);
         }
         faults.stream().filter(fault -> fault.repair() != null).forEach(fault -> open.put(fault, kind));
         return faults;

@@ -165,6 +165,11 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
         return turn.algorithm() == Algorithm.POS && turn.number() >= SHALLOW_TURNS;
     }
 
+    /** Returns true to preempt libraries if the system under test is one. */
+    boolean preemptsDrivenLibrary() {
+        return number % 2 == 0;
+    }
+
     /** Returns true if a test with several JVMs runs under a {@link MachineLoad}. */
     boolean loadsMachine() {
         return number % INTERLEAVING_PERIOD != 0;

@@ -56,7 +56,7 @@ public final class RandomStrategy implements Strategy {
     RandomStrategy(FuzzSettings settings, int maxCommands, Function<World, FaultSelector.Selection> selector, Rng rng) {
         this.selector = selector;
         this.rng = rng;
-        turns = new FaultTurns(rng);
+        turns = new FaultTurns(settings, rng);
         commands = new CommandMove(settings.workload(), settings.clients());
         mix = Mix.draw(rng, commands, settings);
         commands.allow(settings.limitsCommands() ? settings.commands() : Math.max(1, rng.nextInt(maxCommands + 1)));

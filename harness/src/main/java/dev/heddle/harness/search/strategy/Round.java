@@ -192,7 +192,9 @@ public final class Round implements Strategy {
     private void beginInterleaving(World world) {
         interleaving = new RoundInterleaving(world, profile, rng.fork());
         world.preemptions().search(interleaving);
-        if (profile.goesBeyondKnownPoints() && profile.turn().plannedGranularity() == Granularity.LIBRARIES) {
+        boolean goesDeep =
+                profile.goesBeyondKnownPoints() && profile.turn().plannedGranularity() == Granularity.LIBRARIES;
+        if (goesDeep || (settings.workload().drivesLibrary() && profile.preemptsDrivenLibrary())) {
             world.preemptions().depth(Depth.LIBRARIES);
         }
         if (profile.ordersMessages()) {

@@ -132,6 +132,11 @@ final class WithRounds implements Strategy {
         }
 
         @Override
+        public boolean drivesLibrary() {
+            return workload.drivesLibrary();
+        }
+
+        @Override
         public boolean isEndless() {
             return workload.isEndless();
         }

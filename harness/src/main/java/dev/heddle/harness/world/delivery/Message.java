@@ -111,4 +111,10 @@ public abstract non-sealed class Message extends Pending {
     public final String toString() {
         return from.name() + " -> " + to().name() + " " + text();
     }
+
+    /** Returns true if this message takes data from one node to another, unlike a bare acknowledgement of TCP. */
+    public final boolean isBetweenNodes() {
+        boolean hasData = !(this instanceof Packet packet) || packet.length() > 0;
+        return hasData && from().node() != null && to().node() != null && from().node() != to().node();
+    }
 }

@@ -28,7 +28,6 @@ public final class Node {
     private long crashSeed;
     private boolean lostPower;
     private boolean losesAllUnsynced;
-    private boolean losesDiskAtCrash;
     private boolean usesTcp;
     private boolean wasFull;
     private boolean limitsConnections;
@@ -44,6 +43,7 @@ public final class Node {
     long busySinceNanos;
     long busyUntilNanos;
     private int failingCall;
+    private long sentMessages;
     private long hitUntilNanos;
     /** The time at which this incarnation last got an injected exception or disk error, or 0. */
     long injectedNanos;
@@ -240,6 +240,15 @@ public final class Node {
         return disk;
     }
 
+    public void countSend() {
+        sentMessages++;
+    }
+
+    /** Returns a number that grows with each message to another node. */
+    public long sentMessages() {
+        return sentMessages;
+    }
+
     /** Records that the node has a TCP connection to another node. */
     public void usesTcp() {
         usesTcp = true;
@@ -267,18 +276,6 @@ public final class Node {
 
     public boolean losesAllUnsynced() {
         return losesAllUnsynced;
-    }
-
-    /**
-     * Destroys the node's disk: at once if the node is down, and otherwise with its upcoming crash. The next
-     * incarnation finds no records, and the files of the node's first start.
-     */
-    public void loseDisk() {
-        if (up) {
-            losesDiskAtCrash = true;
-        } else {
-            disk.replace();
-        }
     }
 
     /** Returns a seed that determines what is lost when this incarnation crashes. */
@@ -335,7 +332,6 @@ public final class Node {
         }
         version = deployed;
         lostPower = false;
-        losesDiskAtCrash = false;
         usesTcp = false;
         limitsConnections = false;
         wasFull = false;
@@ -378,10 +374,6 @@ public final class Node {
     void down() {
         up = false;
         disk.crash(crashSeed);
-        if (losesDiskAtCrash) {
-            losesDiskAtCrash = false;
-            disk.replace();
-        }
     }
 
     /** Runs code as if the node were down, so that it has no effect on others. */

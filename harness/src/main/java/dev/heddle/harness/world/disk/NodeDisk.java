@@ -19,12 +19,16 @@ import org.jspecify.annotations.Nullable;
  * if a {@link DiskError} has been injected.
  */
 public final class NodeDisk {
+    /** The name of the write by which a program replaces a file atomically. */
+    public static final String RENAME = "rename a file";
+
     private static final String WRITE_RECORD = "write a record";
     private static final String SYNC_DISK = "sync the disk";
     private static final String TRUNCATE_RECORDS = "truncate the records";
 
     private final ArrayList<Object> journal = new ArrayList<>();
     private final Set<DiskError> due = EnumSet.noneOf(DiskError.class);
+    private final long[] completed = new long[Operation.values().length];
     /** The errors whose latest injection {@linkplain #faultPartway strikes partway}. */
     private final Set<DiskError> partway = EnumSet.noneOf(DiskError.class);
     private final SyncDelay syncDelay = new SyncDelay();
@@ -36,6 +40,9 @@ public final class NodeDisk {
     private boolean hasFiles;
     private @Nullable Operation crashOperation;
     private int operationsLeft;
+    private long renames;
+    /** The number of the rename that takes the place of the crash point, or 0. */
+    private long fatalRename;
     private Runnable onCrash = () -> {};
     private Runnable onError = () -> {};
     private @Nullable Observer observer;
@@ -201,8 +208,13 @@ public final class NodeDisk {
 
     /** Like {@link #done(Operation, String)}, with the parameters of {@link Observer#completed}. */
     public void done(Operation operation, String name, boolean canFailPartway) {
+        completed[operation.ordinal()]++;
         if (observer != null) {
             observer.completed(operation, name, canFailPartway);
+        }
+        if (name.equals(RENAME)) {
+            renames++;
+            operationsLeft = renames == fatalRename ? 1 : operationsLeft;
         }
         if (crashOperation != operation) {
             return;
@@ -213,6 +225,16 @@ public final class NodeDisk {
             onCrash.run();
             throw new ProcessEnded();
         }
+    }
+
+    /** Returns a number that grows with each operation of a kind. */
+    public long completed(Operation operation) {
+        return completed[operation.ordinal()];
+    }
+
+    /** Returns a number that grows with each rename. */
+    public long renames() {
+        return renames;
     }
 
     private void keep(int count) {
@@ -273,8 +295,14 @@ public final class NodeDisk {
         onCrash = action;
     }
 
+    /** Moves a crash point after a write to the rename with which {@link #renames} reaches a number. */
+    public void moveCrashToRename(long number) {
+        fatalRename = number;
+    }
+
     /** Removes the crash point if it was not reached. */
     public void cancelCrash() {
+        fatalRename = 0;
         crashOperation = null;
     }
 
@@ -329,7 +357,7 @@ public final class NodeDisk {
         due.clear();
         syncDelay.wipe();
         replacements = 0;
-        crashOperation = null;
+        cancelCrash();
         synced = 0;
     }
 }

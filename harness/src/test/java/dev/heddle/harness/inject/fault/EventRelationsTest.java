@@ -35,6 +35,7 @@ class EventRelationsTest {
             delay n1 -> n2 4.2s; delay n1 -> n2 4s, delay n1 -> n2 1s, delay n1 -> n2 0.1s;
             pause n1 3s; pause n1 1s, pause n1 0.1s;
             slow-disk n1 3s; slow-disk n1 1s, slow-disk n1 0.1s;
+            lose-disk n1;;
             hold n1/worker for 5ms;;
             crash n1;;
             shutdown n1;;

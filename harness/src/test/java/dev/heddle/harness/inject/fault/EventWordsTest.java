@@ -24,6 +24,7 @@ class EventWordsTest {
         "crash n1 during deliver n2 -> n1/worker Vote #1 after sync 2;"
                 + " n1 crashes after sync 2 while n1/worker gets Vote from n2",
         "recover n1; n1 restarts",
+        "lose-disk n1; n1 loses its disk",
         "throw n1 during fire n1 Tick #1;"
                 + " 'the timer Tick of n1 fires (an exception is injected before the handler runs)'",
         "throw n1 during deliver n2 -> n1/worker Vote #1;"

@@ -122,40 +122,17 @@ class NodeFaultsTest {
     }
 
     @Test
-    void aNodeThatIsUpLosesItsDiskWithItsNextCrashOnly() {
-        Node node = bench.node("n2");
-        save("n2", "a");
-        node.loseDisk();
-        assertEquals(List.of("a"), node.disk().records());
-        bench.crash("n2");
-        bench.recover("n2");
-        assertEquals(List.of(), node.disk().records());
-        save("n2", "b");
-        bench.crash("n2");
-        assertEquals(List.of("b"), node.disk().records());
-    }
-
-    @Test
     void aNodeThatIsDownGetsAnEmptyDiskThatIsNotFull() {
         Node node = bench.node("n2");
         save("n2", "a");
+        assertFalse(bench.follow("lose-disk n2"));
         bench.crash("n2");
         bench.follow("storage-error n2 full");
-        node.loseDisk();
+        assertTrue(bench.follow("lose-disk n2"));
         bench.recover("n2");
         assertEquals(List.of(), node.disk().records());
         assertEquals(0, node.disk().syncedCount());
         assertFalse(node.disk().isDue(DiskError.FULL));
-    }
-
-    @Test
-    void aPlannedLossOfTheDiskEndsWithItsExecution() {
-        bench.node("n2").loseDisk();
-        bench.world.reset(1);
-        bench.boot();
-        save("n2", "a");
-        bench.crash("n2");
-        assertEquals(List.of("a"), bench.node("n2").disk().records());
     }
 
     @Test
@@ -304,7 +281,7 @@ class NodeFaultsTest {
                         "slow-peer", "trickle-reply", "outage", "scale-out", "upgrade", "roll-back",
                         "too-many-connections",
                         "hang", "stall-reply", "lose-connect", "lose-close", "black-hole", "forget-idle",
-                        "error-before", "error-after", "new-address", "dns", "surge", "slow-disk"),
+                        "error-before", "error-after", "new-address", "dns", "surge", "slow-disk", "disk-loss"),
                 MoveNames.all());
         assertEquals("partition", PartitionFault.KIND.id());
     }

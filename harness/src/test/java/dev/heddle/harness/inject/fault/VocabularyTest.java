@@ -60,6 +60,8 @@ class VocabularyTest {
             new Boot("n1"),
             new Crash("n1"),
             new Recover("n1"),
+            new DiskLoss("n1"),
+            Faults.slowDisk("n1", Duration.ofSeconds(3)),
             new BeginRecovery(10_000),
             new BeginRecovery(2_500),
             new NextRound(),

@@ -266,7 +266,10 @@ public record SearchSettings(SettingValues values) {
 
     private SweepLimits sweep(Target target, Header header) {
         int commands = values.find(Settings.COMMANDS).orElse(target.maxCommands());
-        return values.find(Settings.TRIALS).map(trials -> SweepLimits.ofTrials(trials, commands))
+        // Such a system has hundreds of calls, and each trial needs a start of all its nodes.
+        boolean isLarge = target.workload().drivesLibrary() && target.replicas().size() > 1;
+        return values.find(Settings.TRIALS).or(() -> isLarge ? Optional.of(0) : Optional.empty())
+                .map(trials -> SweepLimits.ofTrials(trials, commands))
                 .orElseGet(() -> SweepLimits.defaultFor(limits(target, header.timing()), commands));
     }
 

@@ -148,7 +148,7 @@ public final class Settings {
             number(0, Integer.MAX_VALUE),
             "The number of trials before each random execution in the sweep, which makes each call fail in turn; 0"
                     + " disables the sweep. Default: 32, of which at most 4 per round need a start or a recovery phase"
-                    + " of their own.");
+                    + " of their own; 0 for a workload on several processes.");
 
     public static final Setting<Long> ROLLOUT_GAP = add("rolloutGap",
             new Role(SCENARIOS, EXECUTION, INJECTION),

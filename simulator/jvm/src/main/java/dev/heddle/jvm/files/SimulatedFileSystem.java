@@ -33,7 +33,7 @@ public final class SimulatedFileSystem {
     /** The names of changes, as calls. */
     private static final String CREATE = "create a file";
     private static final String DELETE = "delete a file";
-    private static final String RENAME = "rename a file";
+    private static final String RENAME = NodeDisk.RENAME;
     private static final String FORCE = "force a file";
 
     /** The permission bits that are cleared for new files. */

@@ -50,6 +50,12 @@ final class WorkerThread {
             this.own = own;
         }
 
+        /** Returns the index that the worker's name implies. */
+        @Override
+        public int getPoolIndex() {
+            return Integer.parseInt(own.worker.name.substring(own.worker.name.lastIndexOf('-') + 1)) - 1;
+        }
+
         @Override
         public void run() {
             own.serve();

@@ -235,7 +235,7 @@ public final class ProcessSystem extends ScenarioSystem {
     }
 
     @Override
-    public List<String> leaders() {
+    protected List<String> leadersOfPlatform() {
         return cluster.leaders(world.cluster());
     }
 

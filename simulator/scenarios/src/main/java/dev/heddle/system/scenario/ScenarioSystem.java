@@ -2,6 +2,7 @@ package dev.heddle.system.scenario;
 
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
+import dev.heddle.api.LeaderReporter;
 import dev.heddle.harness.world.BlockedJob;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -36,6 +37,7 @@ public abstract class ScenarioSystem implements TargetSystem {
     private final StaticState defined;
 
     private final Optional<ListClient.Factory> list;
+    private final Optional<NamedLeaders> namedLeaders;
     /** The client of the scenario's list in this execution, once it has been needed. */
     private Optional<ListClient> listClient = Optional.empty();
 
@@ -52,6 +54,8 @@ public abstract class ScenarioSystem implements TargetSystem {
         jvm.beginAt(definition.date);
         services = new ServiceCalls(jvm);
         list = scenario.list();
+        namedLeaders = definition.spec.services.stream().filter(LeaderReporter.class::isInstance).findFirst()
+                .map(reporter -> new NamedLeaders((LeaderReporter) reporter, jvm));
     }
 
     private void attachListOnce() {
@@ -86,6 +90,7 @@ public abstract class ScenarioSystem implements TargetSystem {
         listClient = Optional.empty();
         operations = definition.workload.map(WorkloadCommands::newHistory);
         services.reset();
+        namedLeaders.ifPresent(NamedLeaders::clear);
         resetNodes();
     }
 
@@ -121,6 +126,21 @@ public abstract class ScenarioSystem implements TargetSystem {
     }
 
     protected abstract void stopNode(Node node);
+
+    @Override
+    public final boolean namesLeader() {
+        return namedLeaders.isPresent();
+    }
+
+    @Override
+    public final List<String> leaders() {
+        return namedLeaders.map(NamedLeaders::current).orElseGet(this::leadersOfPlatform);
+    }
+
+    /** See {@link #leaders}. */
+    protected List<String> leadersOfPlatform() {
+        return List.of();
+    }
 
     @Override
     public final void abandon(Node node) {

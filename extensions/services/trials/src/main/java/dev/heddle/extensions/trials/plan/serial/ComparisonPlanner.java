@@ -21,6 +21,7 @@ import dev.heddle.harness.search.trial.Batch;
 import dev.heddle.harness.search.trial.Planner;
 import dev.heddle.harness.search.trial.Priority;
 import dev.heddle.harness.search.trial.SearchPhase;
+import dev.heddle.harness.world.NodeLoss;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -76,8 +78,9 @@ final class ComparisonPlanner implements Planner {
      *
      * @param recoveryMillis the time within which the scenario claims to recover, or 0
      * @param sharesFindings true if a batch may use what others have confirmed so far
+     * @param mayHitAll returns true if the fault model lets all nodes suffer a loss together
      */
-    record Scope(Set<SelfCheck> checks, int recoveryMillis, boolean sharesFindings) {}
+    record Scope(Set<SelfCheck> checks, int recoveryMillis, boolean sharesFindings, Predicate<NodeLoss> mayHitAll) {}
 
     ComparisonPlanner(ListSurvey survey, FuzzSettings settings, Scope scope) {
         this.survey = survey;
@@ -269,7 +272,7 @@ final class ComparisonPlanner implements Planner {
 
     /** Returns a restart after each write. The first follows the last write that is no deletion. */
     private List<TrialGroup> restarts(FuzzSettings settings) {
-        boolean isWanted = scope.checks.contains(SelfCheck.SURVIVES_RESTART) && canRestart(settings);
+        boolean isWanted = scope.checks.contains(SelfCheck.SURVIVES_RESTART) && canRestart(settings, scope.mayHitAll);
         Comparator<Integer> deletionsLast =
                 Comparator.comparing(index -> request(index).semantics() == ListedRequest.Semantics.DELETION);
         IntStream refusedWriters = overlappable().filter(index -> !survey.exchange(index).succeeded())
@@ -280,13 +283,14 @@ final class ComparisonPlanner implements Planner {
                 .toList();
         int seconds = Math.max(RECOVERY_SECONDS, (int) TimeUnit.MILLISECONDS.toSeconds(scope.recoveryMillis));
         // A power loss may discard so much that it hides what a kill would show.
-        List<Restart.Stop> stops = writesFiles() && settings.allows("power-loss")
+        boolean mayLosePower = settings.allows("power-loss") && scope.mayHitAll.test(NodeLoss.POWER);
+        List<Restart.Stop> stops = writesFiles() && mayLosePower
                 ? List.of(Restart.Stop.KILL, Restart.Stop.POWER_LOSS) : List.of(Restart.Stop.KILL);
         return writes.stream().map(index -> restartsAfter(index, stops, seconds)).toList();
     }
 
-    static boolean canRestart(FuzzSettings settings) {
-        return settings.enables(Crash.KIND.id()) && settings.restarts();
+    static boolean canRestart(FuzzSettings settings, Predicate<NodeLoss> mayHitAll) {
+        return settings.enables(Crash.KIND.id()) && settings.restarts() && mayHitAll.test(NodeLoss.PROCESS);
     }
 
     private boolean followsDeletion(int index) {

@@ -82,8 +82,8 @@ public final class ListSurveyor {
         Set<SelfCheck> checks = SelfCheck.OF_OUTCOMES.stream().filter(check -> trials.coordinator().checks(check.id()))
                 .collect(Collectors.toSet());
         int recoveryMillis = trials.coordinator().target().recoveryMillis();
-        ComparisonPlanner planner = new ComparisonPlanner(
-                survey.get(), trials.settings(), new ComparisonPlanner.Scope(checks, recoveryMillis, sharesFindings));
+        ComparisonPlanner planner = new ComparisonPlanner(survey.get(), trials.settings(), new ComparisonPlanner.Scope(
+                checks, recoveryMillis, sharesFindings, trials.world().faultModel()::allowsForAll));
         trials.reporter().record(planner.plannedTrials());
         return Optional.of(planner);
     }

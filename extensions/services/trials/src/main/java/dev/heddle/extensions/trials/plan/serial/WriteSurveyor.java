@@ -269,7 +269,8 @@ final class WriteSurveyor {
         boolean hasOtherStore =
                 effects.values().stream().flatMap(Set::stream).anyMatch(source -> source.kind().isStored());
         return !hasOtherStore && visible.stream().anyMatch(index -> exchange(index).writesFile())
-                && ComparisonPlanner.canRestart(context.trials().settings());
+                && ComparisonPlanner.canRestart(context.trials().settings(),
+                        context.trials().world().faultModel()::allowsForAll);
     }
 
     /** Returns true if a request without an effect only seems to ask for something. */

@@ -90,7 +90,7 @@ class ComparisonPlannerTest {
                 new ListSurvey.Writes(effects, elsewhere, Ledger.EMPTY, false));
         FuzzSettings settings =
                 new FuzzSettings(workload, 1, -1, Set.of(Crash.KIND), Map.of(), FuzzSettings.ROLLOUT_GAP, limits);
-        return new ComparisonPlanner(survey, settings, new ComparisonPlanner.Scope(checks, 0, false));
+        return new ComparisonPlanner(survey, settings, new ComparisonPlanner.Scope(checks, 0, false, _ -> true));
     }
 
     private List<String> required(Class<? extends Claim> type) {
