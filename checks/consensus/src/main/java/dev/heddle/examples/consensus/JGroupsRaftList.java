@@ -1,12 +1,9 @@
 package dev.heddle.examples.consensus;
 
-import static dev.heddle.api.Fault.CRASH;
-import static dev.heddle.api.Fault.OUTAGE;
-import static dev.heddle.api.Fault.PARTITION;
-import static dev.heddle.api.Fault.PAUSE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.heddle.api.ClientWorkload;
+import dev.heddle.api.Fault;
 import dev.heddle.api.Operation;
 import dev.heddle.api.RaftReporter;
 import dev.heddle.api.Result;
@@ -33,7 +30,10 @@ import org.jgroups.raft.StateMachine;
 import org.jgroups.stack.Protocol;
 import org.jgroups.stack.ProtocolStack;
 
-/** jgroups-raft 1.0.12 to 1.1.4 over TCP, with its own {@code FileBasedLog}, and with fsync turned on. */
+/**
+ * jgroups-raft 1.0.12 to 1.1.4 over TCP, with its own {@code FileBasedLog}, and with fsync turned on. It reports its
+ * leaders, its members, the terms that it sends, and the entries that it applies.
+ */
 public final class JGroupsRaftList {
     private static final String STACK = """
             <config xmlns="urn:org:jgroups">
@@ -72,7 +72,7 @@ public final class JGroupsRaftList {
         return Scenario.processes(size, i -> start("n" + i))
                 .workload(workload)
                 .check(raft.invariants(Duration.ofSeconds(60)))
-                .tolerates(CRASH, OUTAGE, PARTITION, PAUSE);
+                .tolerates(Fault.REPLICATED);
     }
 
     private void start(String self) throws Exception {

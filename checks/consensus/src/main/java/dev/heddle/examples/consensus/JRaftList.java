@@ -1,10 +1,5 @@
 package dev.heddle.examples.consensus;
 
-import static dev.heddle.api.Fault.CRASH;
-import static dev.heddle.api.Fault.OUTAGE;
-import static dev.heddle.api.Fault.PARTITION;
-import static dev.heddle.api.Fault.PAUSE;
-
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Node;
@@ -22,6 +17,7 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import dev.heddle.api.ClientWorkload;
+import dev.heddle.api.Fault;
 import dev.heddle.api.Operation;
 import dev.heddle.api.RaftReporter;
 import dev.heddle.api.Result;
@@ -54,7 +50,9 @@ public final class JRaftList {
         return Scenario.processes(3, i -> start(peer("n" + i)))
                 .workload(workload)
                 .check(raft.invariants(Duration.ofSeconds(60)))
-                .tolerates(CRASH, OUTAGE, PARTITION, PAUSE);
+                // The library does not show which terms and votes it sends.
+                .skipProperties("term-survives-restart")
+                .tolerates(Fault.REPLICATED);
     }
 
     private static PeerId peer(String name) {

@@ -1,11 +1,7 @@
 package dev.heddle.examples.consensus;
 
-import static dev.heddle.api.Fault.CRASH;
-import static dev.heddle.api.Fault.OUTAGE;
-import static dev.heddle.api.Fault.PARTITION;
-import static dev.heddle.api.Fault.PAUSE;
-
 import dev.heddle.api.ClientWorkload;
+import dev.heddle.api.Fault;
 import dev.heddle.api.Operation;
 import dev.heddle.api.RaftReporter;
 import dev.heddle.api.Result;
@@ -59,7 +55,7 @@ public final class MicroRaftList {
         return Scenario.processes(size + spares, i -> start(new Member("n" + i)))
                 .workload(workload.recoversWithin(Duration.ofSeconds(30)))
                 .check(raft.invariants(Duration.ofSeconds(30)))
-                .tolerates(CRASH, OUTAGE, PARTITION, PAUSE);
+                .tolerates(Fault.REPLICATED);
     }
 
     private void start(Member self) throws Exception {

@@ -1,11 +1,7 @@
 package dev.heddle.examples.consensus;
 
-import static dev.heddle.api.Fault.CRASH;
-import static dev.heddle.api.Fault.OUTAGE;
-import static dev.heddle.api.Fault.PARTITION;
-import static dev.heddle.api.Fault.PAUSE;
-
 import dev.heddle.api.ClientWorkload;
+import dev.heddle.api.Fault;
 import dev.heddle.api.Operation;
 import dev.heddle.api.RaftReporter;
 import dev.heddle.api.Result;
@@ -67,7 +63,9 @@ public final class RatisList {
         return Scenario.processes(3, i -> start(RaftPeerId.valueOf("n" + i)))
                 .workload(workload)
                 .check(raft.invariants(Duration.ofSeconds(60)))
-                .tolerates(CRASH, OUTAGE, PARTITION, PAUSE);
+                // The library does not show which terms and votes it sends.
+                .skipProperties("term-survives-restart")
+                .tolerates(Fault.REPLICATED);
     }
 
     private static List<RaftPeer> peers() {
