@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The lanes in which Artery deserializes arriving messages in parallel. Each recipient has one lane, so messages to
- * different actors may briefly overtake each other.
+ * The lanes in which Artery deserializes arriving messages in parallel. Messages in different lanes may briefly
+ * overtake each other; see {@link LaneChoice}.
  *
  * <p>Only messages to the application's own actors use a lane here. Such a message waits for a later step only if
  * another one was sent after it, or its lane is occupied. Any other message is dispatched after all lanes have been

@@ -37,7 +37,6 @@ final class NodeWire implements ProcessWire {
     private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** The length of time that Artery keeps messages for an address with no listener. */
     private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(20);
-    private static final String USER = "/user";
 
     private final SimulatedProcess process;
     private final Node node;
@@ -75,6 +74,7 @@ final class NodeWire implements ProcessWire {
         }
         port.remark(Remark.ofUsed(Replacement.REMOTING));
         wire.settings = settings;
+        wire.laneChoice = new LaneChoice(settings);
         wire.transport = new SimulatedTransport(system, (RemoteActorRefProvider) provider, wire);
         return wire.transport;
     }
@@ -129,14 +129,6 @@ final class NodeWire implements ProcessWire {
         List.copyOf(systems.values()).stream().filter(wire -> wire.transport != null).forEach(SystemWire::listen);
     }
 
-    /** Returns the endpoint of the actor at a path below {@code /user}, or null for any other path. */
-    private Endpoint laneOf(Node owner, ActorPath recipient) {
-        String path = recipient.toStringWithoutAddress();
-        return (path + "/").startsWith(USER + "/")
-                ? port.endpoint(owner, owner.name() + path.substring(USER.length()))
-                : null;
-    }
-
     /** The connections of one actor system. */
     private final class SystemWire implements SimulatedTransport.Wire {
 
@@ -144,6 +136,7 @@ final class NodeWire implements ProcessWire {
         /** The messages that arrived while the system was starting. Artery would buffer them on the sending side. */
         private final List<Consumer<RemoteSystem>> early = new ArrayList<>();
         private RemotingSettings settings;
+        private LaneChoice laneChoice;
         private SimulatedTransport transport;
         private boolean listening;
         /** True while the early messages are being delivered. A deserializer may suspend their delivery. */
@@ -197,7 +190,11 @@ final class NodeWire implements ProcessWire {
             Node owner = addresses.at(target);
             ProcessWire receiver = peer(target);
             if (receiver != null) {
-                Endpoint lane = route == Route.ORDINARY ? laneOf(owner, to) : null;
+                RemoteSystem system = receiver.systemAt(target);
+                // A system that has yet to start is taken to have the default lanes.
+                boolean hasLanes = system == null || system.hasSeveralInboundLanes();
+                Endpoint lane = laneChoice.laneOf(to, route, hasLanes)
+                        .map(name -> port.endpoint(owner, owner.name() + name)).orElse(null);
                 InboundPath path = new InboundPath(lane, route.isControl());
                 // Each system in a process has its own connection.
                 String connection = (receiver == NodeWire.this ? "/connection-" + address.port() : "")

@@ -9,6 +9,7 @@ import dev.heddle.akka.internal.Conversions;
 import dev.heddle.system.cluster.SystemAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,6 +22,8 @@ final class RemotingSettings {
     /** The settings with which Pekko joins a cluster of its predecessor. */
     private static final String PROTOCOL = "protocol-name";
     private static final String ACCEPTED_PROTOCOLS = "accept-protocol-names";
+
+    private static final String LARGE_DESTINATIONS = "artery.large-message-destinations";
 
     private final Config library;
     private final Config remote;
@@ -96,14 +99,31 @@ final class RemotingSettings {
     ToLongFunction<ActorPath> frameBytes() {
         long ordinary = remote.getBytes((artery ? "artery.advanced" : "classic.netty.tcp") + ".maximum-frame-size");
         long large = remote.getBytes("artery.advanced.maximum-large-frame-size");
-        List<Pattern> paths = remote.getStringList("artery.large-message-destinations").stream()
+        Predicate<ActorPath> isLarge = largeDestinations();
+        return to -> isLarge.test(to) ? large : ordinary;
+    }
+
+    boolean hasLargeDestinations() {
+        return artery && !remote.getStringList(LARGE_DESTINATIONS).isEmpty();
+    }
+
+    /** Returns a test for the recipients whose messages use the stream for large messages. */
+    Predicate<ActorPath> largeDestinations() {
+        if (!hasLargeDestinations()) {
+            return to -> false;
+        }
+        List<Pattern> paths = remote.getStringList(LARGE_DESTINATIONS).stream()
                 .map(path -> Pattern.compile(("\\Q" + path).replace("**", "\\E.+\\Q").replace("*", "\\E[^/]+\\Q")))
                 .toList();
-        boolean hasLargeDestinations = artery && !paths.isEmpty();
-        return to -> hasLargeDestinations
-                && paths.stream().anyMatch(path -> path.matcher(to.toStringWithoutAddress()).matches())
-                        ? large
-                        : ordinary;
+        return to -> paths.stream().anyMatch(path -> path.matcher(to.toStringWithoutAddress()).matches());
+    }
+
+    boolean hasSeveralInboundLanes() {
+        return artery && remote.getInt("artery.advanced.inbound-lanes") > 1;
+    }
+
+    boolean hasSeveralOutboundLanes() {
+        return artery && remote.getInt("artery.advanced.outbound-lanes") > 1;
     }
 
     /** Returns the capacity of the outbound message queue for each remote system. */

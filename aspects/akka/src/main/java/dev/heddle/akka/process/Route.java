@@ -4,6 +4,8 @@ package dev.heddle.akka.process;
 enum Route {
     /** Delivered in order with other messages, but lost if the connection breaks. */
     ORDINARY,
+    /** Like {@link #ORDINARY}, for an actor selection below {@code /user}. Its recipient is the root actor. */
+    USER_SELECTION,
     /** Delivered in order with other messages, and lost only if the receiver crashes. */
     RELIABLE,
     /** Delivered reliably over a separate connection, so it can overtake ordinary messages. */

@@ -10,6 +10,7 @@ import akka.actor.Dropped;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.InternalActorRef;
 import akka.actor.RootActorPath;
+import akka.actor.SelectChildName;
 import akka.dispatch.sysmsg.DeathWatchNotification;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.event.LoggingAdapter;
@@ -47,6 +48,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 import scala.Option;
 import scala.concurrent.Future;
 
@@ -60,12 +62,15 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     private static final String OWN_PACKAGE = "akka.";
     /** The cluster module is optional, so its class cannot be linked here. */
     private static final String GOSSIP_STATUS = "akka.cluster.GossipStatus";
+    /** The size of the part of Artery's header that precedes the sender, the recipient and the manifest. */
+    private static final int FIXED_HEADER_BYTES = 28;
 
     private final Wire wire;
     private final Address own;
     private final RemotingSettings settings;
     private final ToLongFunction<ActorPath> frameBytes;
     private final int queueSize;
+    private final boolean hasSeveralInboundLanes;
     private final List<String> acceptedSchemes;
     /** The uids of the quarantined systems. The value is true if the system has left gracefully. */
     private final Map<Long, Boolean> quarantined = new HashMap<>();
@@ -128,6 +133,7 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
         settings = new RemotingSettings(system.settings().config());
         frameBytes = settings.frameBytes();
         queueSize = settings.queueSize();
+        hasSeveralInboundLanes = settings.hasSeveralInboundLanes();
         acceptedSchemes = settings.acceptedSchemes();
         outbound = new SendQueue(wire::later);
         order = new DeliveryOrder(wire::reordered);
@@ -149,6 +155,11 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     @Override
     public long uid() {
         return uid;
+    }
+
+    @Override
+    public boolean hasSeveralInboundLanes() {
+        return hasSeveralInboundLanes;
     }
 
     @Override
@@ -213,9 +224,10 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
             }
         }
         try {
-            StoredObject payload = canShare(content, address) ? Payloads.reference(message) : serialized(outgoing);
             String receiver = recipient.path().toSerializationFormat();
             String from = sender == null ? null : pathWithAddress(sender);
+            StoredObject payload =
+                    canShare(content, address) ? Payloads.reference(message) : serialized(outgoing, receiver, from);
             wire.send(recipient.path(), content, route, there -> {
                 unacknowledged.computeIfPresent(peer, (any, count) -> count - 1);
                 there.receive(this, new WireMessage(payload, receiver, from, route == Route.HEARTBEAT));
@@ -247,15 +259,25 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
                 && Payloads.runningVersion() == AppVersion.ONLY && wire.at(receiver) instanceof SimulatedTransport;
     }
 
-    private StoredObject serialized(Outgoing outgoing) {
+    private StoredObject serialized(Outgoing outgoing, String receiver, @Nullable String sender) {
         SerializedMessage serialized = MessageSerializer.serialize(system(), outgoing.message);
+        String manifest = serialized.getMessageManifest().toStringUtf8();
         long limit = frameBytes.applyAsLong(outgoing.recipient.path());
-        if (serialized.getSerializedSize() > limit) {
+        int headerBytes = FIXED_HEADER_BYTES + literalBytes(sender) + literalBytes(receiver) + literalBytes(manifest);
+        if ((long) headerBytes + serialized.getMessage().size() > limit) {
             throw new OversizedPayloadException("a " + contentOf(outgoing.message).getClass().getSimpleName()
-                    + " was dropped because it exceeds the maximum-frame-size of " + limit + " bytes");
+                    + " was dropped because, with its header, it exceeds the maximum-frame-size of " + limit
+                    + " bytes");
         }
-        return Payloads.written(serialized.getSerializerId(), serialized.getMessageManifest().toStringUtf8(),
-                serialized.getMessage().toByteArray());
+        return Payloads.written(serialized.getSerializerId(), manifest, serialized.getMessage().toByteArray());
+    }
+
+    /**
+     * Returns the size of a string in Artery's header. Artery later compresses frequent strings, but a message must
+     * also fit before that.
+     */
+    private static int literalBytes(@Nullable String literal) {
+        return Short.BYTES + (literal == null ? 0 : literal.length());
     }
 
     /**
@@ -264,11 +286,21 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
      */
     private Route routeOf(Object message, ActorPath recipient) {
         if (!(message instanceof SystemMessage)) {
-            return contentOf(message) instanceof HeartbeatMessage ? Route.HEARTBEAT : Route.ORDINARY;
+            return routeOfUserMessage(message, recipient);
         }
         boolean isForRemoteChild = recipient.toStringWithoutAddress().contains("/remote/");
         boolean inOrder = !settings.isArtery() || isForRemoteChild || awaitsEarlierMessages(message);
         return inOrder ? Route.RELIABLE : Route.CONTROL;
+    }
+
+    private static Route routeOfUserMessage(Object message, ActorPath recipient) {
+        if (contentOf(message) instanceof HeartbeatMessage) {
+            return Route.HEARTBEAT;
+        }
+        boolean selectsBelowUser = message instanceof ActorSelectionMessage selection
+                && recipient instanceof RootActorPath
+                && selection.elements().headOption().contains(new SelectChildName("user"));
+        return selectsBelowUser ? Route.USER_SELECTION : Route.ORDINARY;
     }
 
     private boolean awaitsEarlierMessages(Object systemMessage) {

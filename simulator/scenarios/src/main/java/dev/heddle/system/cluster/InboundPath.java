@@ -5,7 +5,7 @@ import dev.heddle.harness.world.delivery.Endpoint;
 /**
  * The way that a message from another actor system takes through the receiver's transport.
  *
- * @param lane the recipient, or null if the message does not use a lane
+ * @param lane the lane, which is usually named after the recipient, or null if the message does not use a lane
  * @param control true for a heartbeat or another message of the control stream
  */
 public record InboundPath(Endpoint lane, boolean control) {

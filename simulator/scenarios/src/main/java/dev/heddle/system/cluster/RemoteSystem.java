@@ -20,6 +20,9 @@ public interface RemoteSystem {
     /** Returns true once the transport has been shut down. */
     boolean isClosed();
 
+    /** Returns true if the system deserializes the messages to different actors in parallel. */
+    boolean hasSeveralInboundLanes();
+
     void receive(RemoteSystem from, WireMessage message);
 
     /** Called when another system has accepted a message from this one. */

@@ -83,6 +83,7 @@ class ApplicationsTest {
             late | 4s cut n2 -> n1; 18s heal all | ''
             late | 4s cut n2 -> n1; 6s reset n2 -> n1; 8s heal all | ''
             large | | threw akka.remote.OversizedPayloadException
+            almost a frame | | threw akka.remote.OversizedPayloadException
             nowhere | | blocked: n2 sent a message to akka://app@127.0.0.1:7009
             http | 3s command c1 -> n1 GET / [User: ann] | HttpReply[status=200, body="hello ann"]
             service | | /eur 5
@@ -108,6 +109,22 @@ class ApplicationsTest {
     void aSlowSerializerHoldsUpOnlyTheMessagesBehindIt(String slow, String via) throws ScheduleException {
         assertEquals("n2 1@13 2@13 3@13; n3 1@10 2@10 3@10",
                 run(MODULES, "SlowSerializers", Map.of("slow", slow, "via", via), null));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            selection reference | ''                                                                        | 2 1
+            reference selection | ''                                                                        | 2 1
+            selection selection | ''                                                                        | 1 2
+            reference reference | ''                                                                        | 1 2
+            selection reference | advanced.inbound-lanes = 1                                                | 1 2
+            selection reference | advanced { inbound-lanes = 1, outbound-lanes = 2 }                        | 2 1
+            selection reference | advanced.inbound-lanes = 1, large-message-destinations = [/user/receiver] | 2 1
+            selection reference | advanced.inbound-lanes = 1, large-message-destinations = [/user/other]    | 1 2
+            """)
+    @Tag("long")
+    void aMessageOvertakesOnlyInAnotherLane(String via, String artery, String order) throws ScheduleException {
+        assertEquals(order, run(MODULES, "Lanes", Map.of("via", via, "artery", artery), null));
     }
 
     @ParameterizedTest

@@ -63,6 +63,8 @@ final class Networked {
                 bytes[0] = 2;
             });
             case "large" -> remote(RECEIVER, receiver -> receiver.tell(new byte[300_000], ActorRef.noSender()));
+            case "almost a frame" ->
+                remote(RECEIVER, receiver -> receiver.tell(new byte[256 * 1024 - 64], ActorRef.noSender()));
             case "nowhere" -> remote(RECEIVER.replace("7001", "7009"), receiver -> receiver.tell("hello", null));
             case "http" -> Scenario.processes(2, Networked::callsOtherNode).clientsSend(rng -> "GET /");
             case "service" -> callsService(
