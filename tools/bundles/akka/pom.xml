@@ -114,6 +114,24 @@
               </artifactItems>
             </configuration>
           </execution>
+          <!-- For ReplacementsTest: the Kubernetes lease, which the other tests must do without. -->
+          <execution>
+            <id>lease</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <outputDirectory>${project.build.directory}/lease</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>com.lightbend.akka.management</groupId><artifactId>akka-lease-kubernetes_2.13</artifactId><version>1.1.4</version></artifactItem>
+                <artifactItem><groupId>com.typesafe.akka</groupId><artifactId>akka-http-spray-json_2.13</artifactId><version>10.2.10</version></artifactItem>
+                <artifactItem><groupId>io.spray</groupId><artifactId>spray-json_2.13</artifactId><version>1.3.6</version></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <!-- For HookedModulesTest: the other modules that aspects advise. -->
           <execution>
             <id>oldest-modules</id>

@@ -125,6 +125,24 @@
               <excludeArtifactIds>pekko-persistence-query_${scala.binary.version}</excludeArtifactIds>
             </configuration>
           </execution>
+          <!-- For ReplacementsTest: the Kubernetes lease, which the other tests must do without. -->
+          <execution>
+            <id>lease</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <outputDirectory>${project.build.directory}/lease</outputDirectory>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-lease-kubernetes_2.13</artifactId><version>1.2.1</version></artifactItem>
+                <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-http-spray-json_2.13</artifactId><version>1.1.0</version></artifactItem>
+                <artifactItem><groupId>io.spray</groupId><artifactId>spray-json_2.13</artifactId><version>1.3.6</version></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <!-- For HookedModulesTest: the oldest version of each module that aspects advise. -->
           <execution>
             <id>oldest-modules</id>

@@ -6,11 +6,10 @@ import dev.heddle.akka.persistence.DatabaseAdvice;
 import dev.heddle.akka.persistence.Queries;
 import dev.heddle.loading.Advises;
 import org.aspectj.lang.reflect.MethodSignature;
-import scala.util.Success;
 
 /**
- * Advice that gives persistent actors and leases a simulated database instead of the application's. Type names end
- * with a wildcard, because their library may be missing.
+ * Advice that gives persistent actors a simulated database instead of the application's. Type names end with a
+ * wildcard, because their library may be missing.
  */
 public aspect PersistenceCalls {
     @Advises(value = "akka.persistence.Persistence", method = "createPlugin")
@@ -51,13 +50,5 @@ public aspect PersistenceCalls {
         return queries == null
                 ? proceed(journal)
                 : queries.answer(((MethodSignature) thisJoinPoint.getSignature()).getMethod(), thisJoinPoint.getArgs());
-    }
-
-    @Advises(value = "akka.coordination.lease.scaladsl.LeaseProvider", method = "loadLease")
-    Object around(Object provider, Object settings) :
-            execution(* akka.coordination.lease.scaladsl.LeaseProvide*.*loadLease(..))
-            && this(provider) && args(settings, ..) {
-        Object simulated = DatabaseAdvice.lease(provider, settings);
-        return simulated == null ? proceed(provider, settings) : new Success<>(simulated);
     }
 }

@@ -2,7 +2,6 @@ package dev.heddle.akka.persistence;
 
 import akka.actor.ActorRef;
 import akka.actor.ExtendedActorSystem;
-import akka.coordination.lease.LeaseSettings;
 import akka.persistence.Persistence;
 import akka.persistence.state.DurableStateStoreRegistry;
 import com.typesafe.config.Config;
@@ -13,9 +12,9 @@ import dev.heddle.system.reflection.Internals;
 import dev.heddle.system.service.DatabaseAtUrl;
 
 /**
- * The methods called by the Akka Persistence and lease advice. The methods that create a plugin or a lease
- * return null if the application's own implementation must run: outside a simulation, if the scenario includes its
- * server, or if its {@link Replacement} is turned off.
+ * The methods called by the Akka Persistence advice. The methods that create a plugin return null if the application's
+ * own implementation must run: outside a simulation, if the scenario includes its server, or if its {@link Replacement}
+ * is turned off.
  */
 public final class DatabaseAdvice {
     /** An {@link ActorHost} that gives its actors a simulated database. */
@@ -76,19 +75,6 @@ public final class DatabaseAdvice {
         return ActorHost.current() instanceof Host host ? host.database().readJournals().get(readJournal) : null;
     }
 
-    /** Returns the simulated lease that a {@code LeaseProvider} hands out. */
-    public static Object lease(Object provider, Object settings) {
-        if (!replaces(Replacement.LEASE)) {
-            return null;
-        }
-        Host host = (Host) ActorHost.current();
-        LeaseSettings lease = (LeaseSettings) settings;
-        if (host.canRunPlugins() && ServerSettings.nameServer(lease.leaseConfig())) {
-            return null;
-        }
-        return new SimulatedLease(host.database(), Internals.read(provider, ExtendedActorSystem.class), lease);
-    }
-
     /** Returns true if a persistent actor must not start the timer that limits its recovery. */
     public static boolean skipsRecoveryTimeout() {
         return replaces(Replacement.JOURNAL);
@@ -146,7 +132,7 @@ public final class DatabaseAdvice {
     }
 
     /** Returns true if the calling code has a simulated database, and the replacement is not turned off. */
-    private static boolean replaces(Replacement replacement) {
+    static boolean replaces(Replacement replacement) {
         ActorHost host = ActorHost.current();
         return host instanceof Host && host.jvm().port().replaces(replacement);
     }

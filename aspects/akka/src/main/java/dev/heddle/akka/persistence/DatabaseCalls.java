@@ -89,7 +89,7 @@ public final class DatabaseCalls {
         /** Returns a separate endpoint, so that replies can overtake messages that the actor sends to itself. */
         private Endpoint replyingEndpoint() {
             // A lease sends its renewals from that endpoint, whose name must not grow with each of them.
-            boolean isSeparate = request.peer().equals(SimulatedLease.PEER) && actor.name().endsWith(JOURNAL);
+            boolean isSeparate = request.peer().equals(LeaseServer.PEER) && actor.name().endsWith(JOURNAL);
             return isSeparate ? actor : port.endpoint(actor.node(), actor.name() + JOURNAL);
         }
 
@@ -254,6 +254,18 @@ public final class DatabaseCalls {
         SimulatedProcess process = process();
         port.arm(new PluginTimer(PluginTimer.Kind.HEARTBEAT, running, nowNanos() + intervalNanos,
                 () -> process.run(running, heartbeat)));
+    }
+
+    /** Runs code on the running endpoint once a request has had no answer for some time. */
+    void afterTimeout(long timeoutNanos, Runnable code) {
+        Endpoint running = SimulatedThread.currentOwner();
+        if (running == null) {
+            code.run();
+            return;
+        }
+        SimulatedProcess process = process();
+        port.arm(new PluginTimer(PluginTimer.Kind.TIMEOUT, running, nowNanos() + timeoutNanos,
+                () -> process.run(running, code)));
     }
 
     /** Runs code as the running actor, at the first multiple of an interval after the next event is stored. */

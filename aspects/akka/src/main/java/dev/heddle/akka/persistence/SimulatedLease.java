@@ -6,21 +6,14 @@ import akka.coordination.lease.LeaseSettings;
 import akka.coordination.lease.LeaseTimeoutException;
 import akka.coordination.lease.TimeoutSettings;
 import akka.coordination.lease.scaladsl.Lease;
-import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.schedule.Replacement;
-import dev.heddle.harness.support.text.Clause;
-import dev.heddle.harness.world.error.InjectedException;
-import dev.heddle.harness.world.log.Note;
-import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.machine.ClockCalls;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.system.journal.Leases;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import scala.Function1;
 import scala.Option;
 import scala.concurrent.Future;
@@ -29,29 +22,26 @@ import scala.concurrent.Promise$;
 import scala.runtime.BoxedUnit;
 
 /**
- * A lease in the simulated database that follows the protocol of Akka's Kubernetes lease. Its owner renews it after
- * each {@code heartbeat-interval}, and loses it if a renewal fails, times out or finds another owner. A lost lease is
- * not released: other owners must wait until it expires, which gives the former owner time to stop its work.
+ * A lease in the simulated database, for programs whose own lease cannot run; see {@link LeaseAdvice}. It follows the
+ * protocol of the Kubernetes lease. Its owner renews it after each {@code heartbeat-interval}, and loses it if the
+ * renewal finds another owner, or fails too often. A lost lease is not released: other owners must wait until it
+ * expires, which gives the former owner time to stop its work.
  */
 final class SimulatedLease extends Lease {
-    /** The name by which a fault slows the server of all leases down. */
-    static final String PEER = "lease";
-
-    private static final String CLASS = "lease-class";
-    private static final Remark USED = Remark.ofUsed(Replacement.LEASE);
     private static final Function1<Option<Throwable>, BoxedUnit> NO_CALLBACK = reason -> BoxedUnit.UNIT;
 
     private final DatabaseCalls database;
     private final ActorSystem system;
     private final TimeoutSettings timeouts;
-    private final SimulatedBreaker breaker;
-    /** False if the settings name another implementation, which need only keep the general contract of a lease. */
-    private final boolean isKubernetes;
+    private final LeaseRules rules;
+    private final LeaseServer server;
     /** The operations that have not ended. Only the first has begun, so that none overtakes another. */
     private final Deque<Runnable> operations = new ArrayDeque<>();
     private Function1<Option<Throwable>, BoxedUnit> onLost = NO_CALLBACK;
     private SimulatedProcess process;
     private boolean held;
+    /** True while a request to acquire or release the lease is in flight. */
+    private boolean changing;
     /** The number of times that the lease was granted. A heartbeat is valid for only one of them. */
     private int grants;
 
@@ -61,9 +51,8 @@ final class SimulatedLease extends Lease {
         this.system = system;
         process = database.process();
         timeouts = settings.timeoutSettings();
-        breaker = SimulatedBreaker.neverOpen(timeouts.operationTimeout().toNanos());
-        String implementation = settings.leaseConfig().hasPath(CLASS) ? settings.leaseConfig().getString(CLASS) : "";
-        isKubernetes = implementation.isEmpty() || implementation.contains("Kubernetes");
+        rules = new LeaseRules(settings);
+        server = new LeaseServer(database, timeouts.operationTimeout().toNanos());
     }
 
     @Override
@@ -73,15 +62,21 @@ final class SimulatedLease extends Lease {
 
     @Override
     public Future<Object> acquire(Function1<Option<Throwable>, BoxedUnit> lost) {
-        database.uses(USED);
         forgetCrashedOwner();
         Promise<Object> result = Promise$.MODULE$.apply();
+        if (isChanging()) {
+            // The lease's actor does not answer this request.
+            database.afterTimeout(timeouts.operationTimeout().toNanos(), () -> result.failure(new LeaseTimeoutException(
+                    "timed out trying to acquire lease " + name() + ", which was being acquired or released")));
+            return result.future();
+        }
         enqueue(() -> {
             if (held) {
                 onLost = lost;
                 end(() -> result.success(true));
                 return;
             }
+            changing = true;
             call("acquire", this::tryAcquire, acquired -> {
                 if (acquired) {
                     hold(lost);
@@ -96,9 +91,12 @@ final class SimulatedLease extends Lease {
     public Future<Object> release() {
         forgetCrashedOwner();
         Promise<Object> result = Promise$.MODULE$.apply();
+        if (isChanging()) {
+            return result.failure(notAcquired()).future();
+        }
         enqueue(() -> {
-            if (!held && isKubernetes) {
-                end(() -> result.failure(new LeaseException("cannot release " + name() + ": it is not acquired")));
+            if (!held && rules.isKubernetes()) {
+                end(() -> result.failure(notAcquired()));
                 return;
             }
             if (!held) {
@@ -106,6 +104,7 @@ final class SimulatedLease extends Lease {
                 return;
             }
             held = false;
+            changing = true;
             call("release", () -> {
                 leases().release(name(), settings().ownerName());
                 return true;
@@ -119,11 +118,21 @@ final class SimulatedLease extends Lease {
         return held && process.isAlive();
     }
 
+    /** Returns true while a Kubernetes lease waits for its server in order to be acquired or released. */
+    private boolean isChanging() {
+        return rules.isKubernetes() && changing;
+    }
+
+    private LeaseException notAcquired() {
+        return new LeaseException("cannot release " + name() + ": it is not acquired");
+    }
+
     /** Resets the state after a crash, because a shared actor system hands the same object to the restarted node. */
     private void forgetCrashedOwner() {
         if (!process.isAlive()) {
             process = database.process();
             operations.clear();
+            changing = false;
             held = false;
         }
     }
@@ -136,10 +145,21 @@ final class SimulatedLease extends Lease {
     }
 
     private void awaitHeartbeat(int grant) {
-        database.afterHeartbeatInterval(timeouts.heartbeatInterval().toNanos(), () -> enqueue(() -> renew(grant)));
+        database.afterHeartbeatInterval(timeouts.heartbeatInterval().toNanos(), () -> enqueue(() -> renew(grant, 0)));
     }
 
-    private void renew(int grant) {
+    /** Repeats a failed renewal, or gives the lease up. All repetitions fit into one heartbeat interval. */
+    private void retry(int grant, int retries, Throwable cause) {
+        int maxRetries = rules.maxRetries();
+        if (retries >= maxRetries) {
+            lose(Option.apply(cause));
+            return;
+        }
+        database.afterHeartbeatInterval(timeouts.heartbeatInterval().toNanos() / (maxRetries + 1),
+                () -> enqueue(() -> renew(grant, retries + 1)));
+    }
+
+    private void renew(int grant, int retries) {
         boolean isCurrent = held && grant == grants;
         if (!isCurrent || system.whenTerminated().isCompleted()) {
             end(() -> {});
@@ -151,16 +171,12 @@ final class SimulatedLease extends Lease {
             } else {
                 lose(Option.empty());
             }
-        }, cause -> lose(Option.apply(cause)));
+        }, cause -> retry(grant, retries, cause));
     }
 
     private void lose(Option<Throwable> reason) {
         held = false;
-        StepNotes.note(Note.Kind.LOSS, () -> Clause.of("loses the lease %s", name()));
-        // Akka stops a shard or a singleton, with its requests. The application must answer for its own callback.
-        if (onLost.getClass().getName().startsWith("akka.cluster.")) {
-            database.ownerMustStop();
-        }
+        LeaseServer.recordLoss(database, name(), onLost);
         try {
             onLost.apply(reason);
         } catch (Exception e) {
@@ -169,10 +185,9 @@ final class SimulatedLease extends Lease {
         }
     }
 
-    /** Returns the record that the owner writes. That of the Kubernetes lease expires two intervals early. */
+    /** Returns the record that the owner writes. */
     private Leases.Grant newGrant() {
-        long marginNanos = isKubernetes ? 2 * timeouts.heartbeatInterval().toNanos() : 0;
-        Duration valid = Duration.ofNanos(timeouts.heartbeatTimeout().toNanos() - marginNanos);
+        Duration valid = rules.validity();
         SimulatedProcess owner = process;
         return new Leases.Grant(settings().ownerName(), ClockCalls.currentTimeMillis() + valid.toMillis(),
                 database.nowNanos() + valid.toNanos(), () -> held && owner.isAlive());
@@ -187,20 +202,9 @@ final class SimulatedLease extends Lease {
     }
 
     /** Sends the running operation's request, whose outcome ends the operation. */
-    private void call(String verb, BooleanSupplier work, Consumer<Boolean> succeeds, Consumer<Throwable> fails) {
-        String text = verb + " lease " + name();
-        database.request(new DatabaseRequest(PEER, text, () -> {
-            boolean result = work.getAsBoolean();
-            return () -> end(() -> succeeds.accept(result));
-        }, cause -> end(() -> fails.accept(asLeaseFailure(cause, text)))), breaker);
-    }
-
-    private static Throwable asLeaseFailure(Throwable cause, String request) {
-        if (!(cause instanceof TimeoutException)) {
-            return cause;
-        }
-        // Only a fault makes the server slow, so this is no more the application's failure than a lost call is.
-        return new LeaseTimeoutException("timed out trying to " + request).initCause(InjectedException.ofLostCall());
+    private void call(String verb, Supplier<Boolean> work, Consumer<Boolean> succeeds, Consumer<Throwable> fails) {
+        server.call(verb + " lease " + name(), work, result -> end(() -> succeeds.accept(result)),
+                cause -> end(() -> fails.accept(cause)));
     }
 
     private void enqueue(Runnable operation) {
@@ -212,6 +216,7 @@ final class SimulatedLease extends Lease {
 
     /** Reports the outcome of the running operation, and begins the next one. */
     private void end(Runnable report) {
+        changing = false;
         report.run();
         operations.remove();
         if (!operations.isEmpty()) {
@@ -220,7 +225,7 @@ final class SimulatedLease extends Lease {
     }
 
     private Leases leases() {
-        return database.database().leases();
+        return server.leases();
     }
 
     private String name() {

@@ -32,6 +32,8 @@ final class RegainedLease extends AbstractActor {
     static Scenario scenario() {
         return cluster(2, system -> startClock(system.classicSystem()))
                 .config("akka.cluster.singleton.use-lease = akka.coordination.lease")
+                // As in the Kubernetes lease for this version of Akka, one failed renewal loses the lease.
+                .config("akka.coordination.lease.heartbeat-max-retries = 0")
                 .clientsSend(rng -> "time")
                 .tolerates(Fault.SERVICE)
                 .check(staysAvailable(Duration.ofMinutes(1)));

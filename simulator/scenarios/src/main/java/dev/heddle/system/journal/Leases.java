@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 /** The leases in a {@link Database}. As with Kubernetes, the server has no clock: expiry is judged by the callers. */
 public final class Leases {
     private final Map<String, Grant> grants = new HashMap<>();
+    private final Map<String, Resource> resources = new HashMap<>();
 
     /**
      * The record of a lease that is taken.
@@ -16,6 +17,39 @@ public final class Leases {
      * @param isHeld returns true while the owner runs, and believes that it has the lease
      */
     public record Grant(String owner, long expiresMillis, long expiresNanos, BooleanSupplier isHeld) {}
+
+    /**
+     * A lease as the Kubernetes API shows it, for callers that judge its expiry themselves.
+     *
+     * @param owner empty if the lease is free
+     * @param version the number of updates so far
+     * @param millis the time of the last update, by its writer's wall clock
+     */
+    public record Resource(String owner, long version, long millis) {}
+
+    /** Returns the resource of a lease, which is free until its first update. */
+    public Resource read(String name) {
+        return resources.getOrDefault(name, new Resource("", 0, 0));
+    }
+
+    /**
+     * Replaces the resource of a lease. Returns false if it no longer has the expected version.
+     *
+     * @param grant the new owner's grant; an empty owner frees the lease
+     * @param nowMillis the time by the caller's wall clock
+     */
+    public boolean tryUpdate(String name, long expectedVersion, Grant grant, long nowMillis) {
+        if (read(name).version != expectedVersion) {
+            return false;
+        }
+        resources.put(name, new Resource(grant.owner, expectedVersion + 1, nowMillis));
+        if (grant.owner.isEmpty()) {
+            grants.remove(name);
+        } else {
+            grants.put(name, grant);
+        }
+        return true;
+    }
 
     /**
      * Takes a lease. Returns false if another owner has it, and it has not expired.
@@ -65,5 +99,6 @@ public final class Leases {
 
     void clear() {
         grants.clear();
+        resources.clear();
     }
 }

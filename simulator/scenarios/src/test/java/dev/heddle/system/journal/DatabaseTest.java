@@ -40,6 +40,17 @@ class DatabaseTest {
     }
 
     @Test
+    void anUpdateOfALeaseNeedsItsLatestVersion() {
+        Leases leases = database.leases();
+        assertTrue(leases.tryUpdate("lock", 0, grant("first", 100), 7));
+        assertFalse(leases.tryUpdate("lock", 0, grant("second", 100), 8));
+        assertEquals(new Leases.Resource("first", 1, 7), leases.read("lock"));
+        assertTrue(leases.isHeld("lock"));
+        assertTrue(leases.tryUpdate("lock", 1, grant("", 100), 9));
+        assertFalse(leases.isHeld("lock"));
+    }
+
+    @Test
     void onlyTheOwnerReleasesALease() {
         Leases leases = database.leases();
         leases.tryAcquire("lock", grant("first", 100), 0);

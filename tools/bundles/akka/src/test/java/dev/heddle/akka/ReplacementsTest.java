@@ -19,19 +19,25 @@ import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.log.LogLine;
 import dev.heddle.loading.TargetClassPath;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replaced part fails as the real one does, is recorded if it was used, and can be turned off. */
 class ReplacementsTest {
-    private static final TargetClassPath MODULES = TargetClassPath.open(
-            Rig.classPath("(akka-|scala-|config-|reactive-streams|ssl-config|agrona|asn-one|lmdbjava).*"),
-            ReplacementsTest.class.getClassLoader());
+    private static final String JARS =
+            "(akka-|scala-|config-|reactive-streams|ssl-config|agrona|asn-one|lmdbjava|parboiled).*";
+    private static final TargetClassPath MODULES =
+            TargetClassPath.open(Rig.classPath(JARS), ReplacementsTest.class.getClassLoader());
+    private static TargetClassPath withKubernetesLease;
 
     /**
      * The result of an execution.
@@ -42,9 +48,15 @@ class ReplacementsTest {
      */
     private record Observed(String printed, List<String> used, boolean excusesLostWork) {}
 
+    @BeforeAll
+    static void open() throws IOException {
+        withKubernetesLease = Rig.withJarsIn("lease", JARS);
+    }
+
     @AfterAll
     static void close() {
         MODULES.close();
+        withKubernetesLease.close();
     }
 
     @ParameterizedTest
@@ -62,6 +74,41 @@ class ReplacementsTest {
         assertEquals(printed, run("lease", "", events).printed());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            10s fail-call n1 #1; 60s end                 | n1 acquires at 1
+            10s slow-service n1 30s; 60s end             | n1 acquires at 1
+            10s slow-peer lease by 20s for 25s; 60s end  | n1 acquires at 1
+            10s slow-peer lease by 40s for 40s; 44s end  | n1 acquires at 1; n1 loses at 42
+            """)
+    void aFailedRenewalIsRepeatedThreeTimes(String events, String printed) throws Exception {
+        assertEquals(printed, run("retried lease", "", events).printed().replaceAll("; n2 gets \\w+ at \\d+", ""));
+    }
+
+    /** The real actor allows two seconds for a request, and regains its own lease without a renewal. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            200s end                         | n1 acquires at 1
+            10s fail-call n1 #1; 17s end     | n1 acquires at 1; n1 loses at 13; n1 acquires at 16
+            10s slow-service n1 30s; 17s end | n1 acquires at 1; n1 loses at 15; n1 acquires at 16
+            20s crash n1; 200s end           | n1 acquires at 1; n2 acquires at 112
+            20s pause n1 60s; 200s end       | n1 acquires at 1
+            20s pause n1 150s; 200s end      | n1 acquires at 1; n2 acquires at 112; n1 loses at 170
+            1s slow-service n1 30s; 5s end   | n2 acquires at 2; n1 gets LeaseTimeoutException at 3
+            """)
+    void theKubernetesLeaseRunsOnTheSimulatedServer(String events, String printed) throws Exception {
+        Observed observed = run("real lease", "", events);
+        assertEquals(printed, observed.printed());
+        assertTrue(observed.used().contains("lease"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lease twice", "real lease twice"})
+    void aLeaseThatIsBeingAcquiredFailsOtherRequests(String caseName) throws Exception {
+        assertEquals(Set.of("true at 0", "LeaseException at 0", "LeaseTimeoutException at 5"),
+                Set.of(run(caseName, "", "10s end").printed().split("; ")));
+    }
+
     @Test
     void anotherLeaseThanThatOfKubernetesLastsForItsWholeTimeout() throws Exception {
         assertEquals("n1 acquires at 1; n2 acquires at 137",
@@ -73,6 +120,8 @@ class ReplacementsTest {
         assertTrue(run("leased singleton", "", "10s fail-call n1 #1; 20s end").excusesLostWork());
         assertFalse(run("leased singleton", "", "10s slow-service n1 4s; 20s end").excusesLostWork());
         assertFalse(run("lease", "", "10s fail-call n1 #1; 20s end").excusesLostWork());
+        assertTrue(run("real leased singleton", "", "10s fail-call n1 #1; 20s end").excusesLostWork());
+        assertFalse(run("real lease", "", "10s fail-call n1 #1; 20s end").excusesLostWork());
     }
 
     @Test
@@ -123,7 +172,8 @@ class ReplacementsTest {
 
     /** @param events the lines of a schedule without their first word, separated by semicolons */
     private static Observed run(String caseName, String real, String events) throws ScheduleException {
-        Target target = Rig.target(MODULES, "Replaced", 2, NetworkKind.FIFO, Map.of("case", caseName));
+        TargetClassPath classPath = caseName.startsWith("real lease") ? withKubernetesLease : MODULES;
+        Target target = Rig.target(classPath, "Replaced", 2, NetworkKind.FIFO, Map.of("case", caseName));
         String header = "heddle-schedule 2\ntarget: test\nnodes: " + target.nodes().size()
                 + "\nnetwork: fifo\nseed: 1\ntiming: simulated\n" + (real.isEmpty() ? "" : "real: " + real + "\n");
         Schedule schedule =

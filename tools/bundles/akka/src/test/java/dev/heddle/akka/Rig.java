@@ -92,6 +92,14 @@ final class Rig implements AutoCloseable {
         }
     }
 
+    /** Returns {@link #classPath}, followed by the jars that the build has copied to a directory. */
+    static TargetClassPath withJarsIn(String directory, String jars) throws IOException {
+        try (Stream<Path> copied = Files.list(BUILD.resolve(directory))) {
+            return TargetClassPath.open(Stream.concat(classPath(jars).stream(), copied.sorted()).toList(),
+                    Rig.class.getClassLoader());
+        }
+    }
+
     /** Runs one scripted execution. */
     Rig run(Script script) {
         run(script.seed(), script);

@@ -20,6 +20,7 @@ import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.api.akka.Actors;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
@@ -38,18 +39,23 @@ public final class Replaced {
     private static final String OWN_STORE = """
             akka.cluster.distributed-data.durable { keys = ["*"], store-actor-class = "%s" }
             """.formatted(OwnStore.class.getName());
+    private static final String NO_RETRIES = "locks { lease-class = KubernetesLease, heartbeat-max-retries = 0 }";
+    private static final String REAL_LEASE = "locks = ${akka.coordination.lease.kubernetes}";
 
     private Replaced() {}
 
     static Scenario chosen(Setup setup) {
         return switch (setup.option("case", "", "the case to run")) {
-            case "lease" -> Scenario.processes(2, Replaced::competeForLease)
+            case "lease" -> Scenario.processes(2, Replaced::competeForLease).config(NO_RETRIES);
+            case "retried lease" -> Scenario.processes(2, Replaced::competeForLease)
                     .config("locks.lease-class = KubernetesLease");
+            case "real lease" -> Scenario.processes(2, Replaced::competeForLease).config(REAL_LEASE);
+            case "lease twice" -> Scenario.processes(1, Replaced::acquireTwice).config(NO_RETRIES);
+            case "real lease twice" -> Scenario.processes(1, Replaced::acquireTwice).config(REAL_LEASE);
             case "other lease" -> Scenario.processes(2, Replaced::competeForLease)
                     .config("locks.lease-class = RedisLease");
-            case "leased singleton" -> Actors.cluster(1,
-                    system -> ClusterSingleton.get(system).init(SingletonActor.of(Behaviors.empty(), "job")))
-                    .config("locks.lease-class = KubernetesLease, akka.cluster.singleton.use-lease = locks");
+            case "leased singleton" -> leasedSingleton(NO_RETRIES);
+            case "real leased singleton" -> leasedSingleton(REAL_LEASE);
             case "journal" -> Scenario.processes(1, Replaced::writeEvents).config(CONFIG);
             case "snapshot" -> Scenario.processes(1, () -> tell(ActorSystem.create(), "a", "snapshot")).config(CONFIG);
             case "timer" -> Scenario.processes(1, () -> {
@@ -64,6 +70,12 @@ public final class Replaced {
                     .config(OWN_STORE);
             default -> Scenario.of(Actors.node("n1", node -> Props.empty()));
         };
+    }
+
+    private static Scenario leasedSingleton(String lease) {
+        return Actors.cluster(1,
+                system -> ClusterSingleton.get(system).init(SingletonActor.of(Behaviors.empty(), "job")))
+                .config(lease + ", akka.cluster.singleton.use-lease = locks");
     }
 
     private static void say(String event) {
@@ -95,6 +107,12 @@ public final class Replaced {
             }
             Thread.sleep(5_000);
         }
+    }
+
+    private static void acquireTwice() {
+        Lease lease = LeaseProvider.get(ActorSystem.create()).getLease("job", "locks", "n1");
+        List.of(lease.acquire(), lease.acquire(), lease.release()).forEach(outcome -> outcome.whenComplete(
+                (result, failure) -> say(failure == null ? result.toString() : failure.getClass().getSimpleName())));
     }
 
     private static void writeEvents() throws InterruptedException {
