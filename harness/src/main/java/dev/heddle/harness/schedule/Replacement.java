@@ -17,7 +17,7 @@ public enum Replacement {
     SCHEDULER("the scheduler", "a thread and a timer wheel, with their races and late ticks"),
     BOOTSTRAP("Cluster Bootstrap", "service discovery and HTTP probes, with their delays and stale results"),
     LEASE("the lease", "partitions between a node and its server, and the lease's code, except the Kubernetes actor"),
-    JOURNAL("the journal", "the plugin's code, slow recoveries, late commits, and gaps in query results"),
+    JOURNAL("the journal", "the plugin's code, the usual delay of a recovery, and gaps in query results"),
     SNAPSHOT_STORE("the snapshot store", "the plugin's code, and slow or damaged reads"),
     STATE_STORE("the durable state store", "the plugin's code, its timeouts, and slow or failing reads"),
     DURABLE_DATA("the store of durable distributed data", "LMDB, write-behind, and failing writes");

@@ -170,7 +170,7 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
 
     /** Records a message within a node. */
     private void expectLocal(ScheduledMailbox receiver, Envelope envelope, Endpoint from, Endpoint to) {
-        // The simulated journal recovers an actor in one step, so these messages get no steps of their own.
+        // The simulated journal replays all events in one step, so these messages get no steps of their own.
         if (!runsTests() && PersistenceMessages.isRecoveryMessage(envelope.message())) {
             return;
         }

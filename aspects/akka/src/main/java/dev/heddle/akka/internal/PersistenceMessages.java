@@ -36,7 +36,7 @@ public final class PersistenceMessages {
 
     private PersistenceMessages() {}
 
-    /** Returns true for a reply to a recovering actor. It arrives within the step that starts the actor. */
+    /** Returns true for a reply to a recovering actor. It arrives within the step that sends it. */
     public static boolean isRecoveryMessage(Object message) {
         return KINDS.get(message.getClass()) == Kind.RECOVERY;
     }

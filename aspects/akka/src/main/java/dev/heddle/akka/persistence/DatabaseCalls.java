@@ -49,17 +49,33 @@ public final class DatabaseCalls {
         this.database = database;
     }
 
-    /** A request on its way. It ends exactly once: with its result, with a failure, or with a timeout. */
+    /** The fate of a request whose caller has stopped waiting. */
+    private enum AfterTimeout {
+        /** It has no effect anyway. */
+        NOTHING,
+        /** It has been carried out, and only the reply is late. */
+        DONE,
+        /** It is carried out when it arrives, unless it is lost. */
+        COMMITS_LATE
+    }
+
+    private enum Stage {
+        AWAITED, TIMED_OUT, ENDED
+    }
+
+    /** A request on its way. Its caller gets exactly one outcome: the result, a failure, or a timeout. */
     private final class Exchange {
         private final Endpoint actor = SimulatedThread.currentOwner();
         private final Activity.Handler handler = Activity.current().handler();
         private final DatabaseRequest request;
         private final SimulatedBreaker breaker;
         private final Optional<Throwable> refusal;
+        private final AfterTimeout afterTimeout;
         private Optional<PluginTimer> timeout = Optional.empty();
-        private boolean ended;
+        private Stage stage = Stage.AWAITED;
 
-        Exchange(DatabaseRequest request, SimulatedBreaker breaker) {
+        Exchange(DatabaseRequest request, SimulatedBreaker breaker, AfterTimeout afterTimeout) {
+            this.afterTimeout = afterTimeout;
             this.request = request;
             this.breaker = breaker;
             refusal = begin(breaker);
@@ -96,21 +112,26 @@ public final class DatabaseCalls {
         void arrive() {
             if (refusal.isPresent()) {
                 fail(refusal.get());
-            } else if (!ended) {
+            } else if (stage == Stage.AWAITED) {
                 end();
                 breaker.succeeded();
                 request.work().get().run();
+            } else if (stage == Stage.TIMED_OUT) {
+                end();
+                StepNotes.note(Note.Kind.LOSS, () -> Clause.of("reaches the database after it has timed out"));
+                Object unusedReply = request.work().get();
             }
         }
 
         private void fail(Throwable cause) {
-            if (ended) {
-                return;
-            }
+            boolean isAwaited = stage == Stage.AWAITED;
             if (writes.contains(this)) {
                 reportLost();
             }
             end();
+            if (!isAwaited) {
+                return;
+            }
             if (refusal.isPresent()) {
                 StepNotes.note(Note.Kind.LOSS, () -> Clause.of("fails, because the circuit breaker is open"));
             } else {
@@ -124,18 +145,27 @@ public final class DatabaseCalls {
             request.fails().accept(failure);
         }
 
-        /** Carries the request out, as a server does whose reply is late. A lost call covers the opposite outcome. */
         private void timeOut() {
-            end();
             breaker.failed(nowNanos());
-            Object unusedReply = request.work().get();
-            StepNotes.note(Note.Kind.LOSS, () -> Clause.of("gives up on %s, which takes effect all the same",
-                    host.texts().normalize(request.text())));
+            if (afterTimeout == AfterTimeout.COMMITS_LATE) {
+                stage = Stage.TIMED_OUT;
+            } else {
+                end();
+            }
+            if (afterTimeout == AfterTimeout.DONE) {
+                Object unusedReply = request.work().get();
+            }
+            String sentence = switch (afterTimeout) {
+                case NOTHING -> "gives up on %s";
+                case DONE -> "gives up on %s, which takes effect all the same";
+                case COMMITS_LATE -> "gives up on %s, which is still on its way";
+            };
+            StepNotes.note(Note.Kind.LOSS, () -> Clause.of(sentence, host.texts().normalize(request.text())));
             pass(new TimeoutException("Circuit Breaker Timed out."));
         }
 
         private void end() {
-            ended = true;
+            stage = Stage.ENDED;
             writes.remove(this);
             timeout.ifPresent(port::cancel);
         }
@@ -206,6 +236,19 @@ public final class DatabaseCalls {
         return refusal;
     }
 
+    /**
+     * Reads the events of a recovering actor. That takes a step of its own only if a fault would hit it. Otherwise
+     * properties would see half-recovered actors, and each start of an entity would cost several steps.
+     */
+    void recover(DatabaseRequest request, SimulatedBreaker breaker) {
+        Endpoint actor = SimulatedThread.currentOwner();
+        if (actor != null && (actor.node().isNextCallHit() || port.slowPeers().isSlow(request.peer()))) {
+            new Exchange(request, breaker, AfterTimeout.NOTHING).send();
+            return;
+        }
+        read(breaker).ifPresentOrElse(request.fails(), () -> request.work().get().run());
+    }
+
     /** Sends a request without a time limit; see {@link #request(DatabaseRequest, SimulatedBreaker)}. */
     void request(String text, Runnable arrives, Consumer<Throwable> fails) {
         request(new DatabaseRequest(text, () -> arrives, fails),
@@ -221,28 +264,29 @@ public final class DatabaseCalls {
             request.work().get().run();
             return;
         }
-        new Exchange(request, breaker).send();
+        new Exchange(request, breaker, AfterTimeout.DONE).send();
     }
 
     /**
      * Sends a request that stores a change. If the change is lost after the running handler has replied to a client,
-     * {@code replies-are-durable} is violated.
+     * {@code replies-are-durable} is violated. A change that times out is stored when it arrives.
      */
     void persist(DatabaseRequest request, SimulatedBreaker breaker) {
         if (SimulatedThread.currentOwner() == null) {
             request.work().get().run();
             return;
         }
-        Exchange write = new Exchange(request, breaker);
+        Exchange write = new Exchange(request, breaker, AfterTimeout.COMMITS_LATE);
         writes.add(write);
         port.persists();
         write.send();
     }
 
-    /** Completes the writes that the running actor sent before it restarted. */
+    /** Completes the writes that the running actor sent before it restarted, except those that have timed out. */
     void completeWrites() {
         Endpoint actor = SimulatedThread.currentOwner();
-        List.copyOf(writes).stream().filter(write -> write.actor == actor).forEach(Exchange::arrive);
+        List.copyOf(writes).stream().filter(write -> write.actor == actor && write.stage == Stage.AWAITED)
+                .forEach(Exchange::arrive);
     }
 
     /** Runs code on the running endpoint after an interval. Asynchronous time has no heartbeats. */

@@ -32,6 +32,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.schedule.event.TaskKind;
 import dev.heddle.harness.support.text.ObjectText;
+import dev.heddle.harness.world.error.InjectedException;
 import dev.heddle.jvm.machine.ClockCalls;
 import dev.heddle.system.journal.Database.Entity;
 import dev.heddle.system.journal.StoredEvent;
@@ -41,15 +42,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
  * A journal that keeps events in the simulated database. It implements Akka's journal protocol, and has its circuit
  * breaker.
  *
- * <p>Writes are events in the execution. An actor recovers in one step, because it handles no other messages until
- * then.
+ * <p>Writes are events in the execution. An actor recovers in one step, unless a fault fails or delays the recovery.
+ * A recovery does not wait for a write that has timed out, so that write can commit after it.
  */
 final class SimulatedJournal extends AddressRef {
     private static final long serialVersionUID = 1;
@@ -77,15 +78,15 @@ final class SimulatedJournal extends AddressRef {
         database.uses(used);
         if (message instanceof WriteMessages batch) {
             List<PersistentEnvelope> writes = Conversions.list(batch.messages());
-            Consumer<Throwable> fails = cause -> fail(batch, writes, cause);
             if (writes.stream().anyMatch(AtomicWrite.class::isInstance)) {
-                String text = TaskKind.PERSIST.label(text(writes));
-                database.persist(new DatabaseRequest(text, () -> write(batch, writes), fails), breaker());
+                persist(batch, writes);
             } else {
-                database.request("defer", () -> write(batch, writes).run(), fails);
+                database.request("defer", () -> write(batch, writes).run(), cause -> fail(batch, writes, cause));
             }
         } else if (message instanceof ReplayMessages request) {
-            replay(request);
+            database.completeWrites();
+            database.recover(new DatabaseRequest("read events", () -> () -> replay(request),
+                    cause -> request.persistentActor().tell(new ReplayMessagesFailure(cause), this)), breaker());
         } else if (message instanceof DeleteMessagesTo request) {
             long last = request.toSequenceNr();
             database.request(new DatabaseRequest("delete events to " + last, () -> {
@@ -102,22 +103,45 @@ final class SimulatedJournal extends AddressRef {
     }
 
     private static String text(List<PersistentEnvelope> writes) {
-        List<Object> payloads = new ArrayList<>();
-        for (PersistentEnvelope write : writes) {
-            events(write).forEach(event -> payloads.add(event.payload()));
-        }
+        List<Object> payloads = allEvents(writes).stream().map(PersistentRepr::payload).toList();
         return ObjectText.of(payloads.size() == 1 ? payloads.get(0) : payloads);
+    }
+
+    private void persist(WriteMessages batch, List<PersistentEnvelope> writes) {
+        AtomicBoolean isGivenUp = new AtomicBoolean();
+        database.persist(new DatabaseRequest(TaskKind.PERSIST.label(text(writes)), () -> {
+            if (isGivenUp.get() && firstTaken(writes).isEmpty()) {
+                allEvents(writes).forEach(event -> entity(event.persistenceId()).lateEvents.add(event.sequenceNr()));
+            }
+            return write(batch, writes);
+        }, cause -> {
+            isGivenUp.set(true);
+            fail(batch, writes, cause);
+        }), breaker());
+    }
+
+    /** Returns the first event of a batch whose sequence number is taken. */
+    private Optional<PersistentRepr> firstTaken(List<PersistentEnvelope> writes) {
+        return allEvents(writes).stream()
+                .filter(event -> entity(event.persistenceId()).events.containsKey(event.sequenceNr())).findFirst();
+    }
+
+    /** Returns the error for an event whose sequence number is taken. */
+    private Exception conflictOf(PersistentRepr event) {
+        String exists = "event " + event.sequenceNr() + " of " + event.persistenceId() + " already exists; ";
+        if (entity(event.persistenceId()).lateEvents.contains(event.sequenceNr())) {
+            // No application can avoid this, so it is no more its failure than a lost call is.
+            return new IllegalStateException(exists + "a write that had timed out stored it",
+                    InjectedException.ofLostCall());
+        }
+        return new IllegalStateException(exists + "another actor wrote it");
     }
 
     /** Stores the events of a batch, and returns the code that replies. */
     private Runnable write(WriteMessages batch, List<PersistentEnvelope> writes) {
-        for (PersistentEnvelope write : writes) {
-            for (PersistentRepr event : events(write)) {
-                if (entity(event.persistenceId()).events.containsKey(event.sequenceNr())) {
-                    return () -> fail(batch, writes, new IllegalStateException("event " + event.sequenceNr() + " of "
-                            + event.persistenceId() + " already exists; another actor wrote it"));
-                }
-            }
+        Optional<PersistentRepr> taken = firstTaken(writes);
+        if (taken.isPresent()) {
+            return () -> fail(batch, writes, conflictOf(taken.get()));
         }
         List<Runnable> replies = new ArrayList<>();
         replies.add(() -> batch.persistentActor().tell(WriteMessagesSuccessful$.MODULE$, this));
@@ -189,13 +213,7 @@ final class SimulatedJournal extends AddressRef {
     }
 
     private void replay(ReplayMessages request) {
-        database.completeWrites();
         ActorRef actor = request.persistentActor();
-        Optional<Throwable> refusal = database.read(breaker());
-        if (refusal.isPresent()) {
-            actor.tell(new ReplayMessagesFailure(refusal.get()), this);
-            return;
-        }
         Entity entity = entity(request.persistenceId());
         try {
             entity.events.tailMap(request.fromSequenceNr(), true).values().stream()
@@ -216,6 +234,10 @@ final class SimulatedJournal extends AddressRef {
 
     private Entity entity(String persistenceId) {
         return database.database().entity(database.key(config, persistenceId));
+    }
+
+    private static List<PersistentRepr> allEvents(List<PersistentEnvelope> writes) {
+        return writes.stream().flatMap(write -> events(write).stream()).toList();
     }
 
     private static List<PersistentRepr> events(PersistentEnvelope write) {

@@ -310,6 +310,11 @@ public final class Node {
         failingCall = number;
     }
 
+    /** Returns true if a fault is waiting to fail or delay this node's very next request or reply. */
+    public boolean isNextCallHit() {
+        return failingCall == 1 || slowCallNanos > 0;
+    }
+
     /** Counts a service request or reply. Returns true if it fails. */
     boolean countCall() {
         if (failingCall <= 0) {

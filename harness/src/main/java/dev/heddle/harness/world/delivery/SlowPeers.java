@@ -47,6 +47,11 @@ public final class SlowPeers {
         slow.put(peer, new Slowness(delayNanos, endNanos));
     }
 
+    public boolean isSlow(String peer) {
+        Slowness slowness = slow.get(peer);
+        return slowness != null && clock.getAsLong() < slowness.endNanos;
+    }
+
     void stopFaults() {
         slow.clear();
     }

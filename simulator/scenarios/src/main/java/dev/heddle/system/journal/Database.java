@@ -4,9 +4,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -89,6 +91,8 @@ public final class Database {
     public static final class Entity {
         public final NavigableMap<Long, StoredEvent> events = new TreeMap<>();
         public final NavigableMap<Long, StoredSnapshot> snapshots = new TreeMap<>();
+        /** The sequence numbers of the events that were stored after their write had timed out. */
+        public final Set<Long> lateEvents = new HashSet<>();
         /** The highest sequence number ever written, even if that event was deleted. */
         public long highestSequenceNr;
         /** The revision of {@link #state}, or 0 if there was none. */

@@ -45,8 +45,9 @@ class ReplacementsTest {
      * @param printed the lines that the application printed
      * @param used the ids of the replacements that were used
      * @param excusesLostWork true if a fault counts as having stopped an actor on n1
+     * @param hasUncaught true if an exception counts as uncaught
      */
-    private record Observed(String printed, List<String> used, boolean excusesLostWork) {}
+    private record Observed(String printed, List<String> used, boolean excusesLostWork, boolean hasUncaught) {}
 
     @BeforeAll
     static void open() throws IOException {
@@ -125,7 +126,7 @@ class ReplacementsTest {
     }
 
     @Test
-    void slowWritesTimeOutAndOpenTheCircuitBreaker() throws Exception {
+    void slowCallsTimeOutAndOpenTheCircuitBreaker() throws Exception {
         assertEquals("a stores 1 at 0; a gets TimeoutException at 12; b gets TimeoutException at 12;"
                 + " c gets CircuitBreakerOpenException at 20; a stores 3 at 50",
                 run("journal", "", "1s slow-peer journal by 30s for 30s; 60s end").printed());
@@ -137,9 +138,35 @@ class ReplacementsTest {
         assertTrue(printed.endsWith("a stores 2 at 11"), printed);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1s fail-call n1 #1                 | a gets InjectedException at 2
+            1s fail-call n1 #2                 | a has 1 at 2
+            1s slow-service n1 5s              | a has 1 at 7
+            1s slow-peer journal by 4s for 10s | a has 1 at 6
+            1s slow-service n1 15s             | a gets TimeoutException at 12
+            """)
+    void aRecoveryCanFailOrBeSlow(String fault, String printed) throws Exception {
+        assertEquals("a stores 1 at 0; " + printed + "; a has 1 at 22",
+                run("recovery", "", fault + "; 30s end").printed());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            11s                      | a has 2 at 14; a stores 3 at 20; a has 3 at 40
+            15s                      | a has 1 at 14; a gets IllegalStateException at 20; a has 2 at 40
+            25s                      | a has 1 at 14; a stores 2 at 20; a has 2 at 40
+            15s; 15s fail-call n1 #1 | a has 1 at 14; a stores 2 at 20; a has 2 at 40
+            """)
+    void aWriteThatHasTimedOutCommitsWhenItArrives(String delay, String printed) throws Exception {
+        Observed observed = run("late write", "", "1s slow-service n1 " + delay + "; 50s end");
+        assertEquals("a stores 1 at 0; a gets TimeoutException at 12; " + printed, observed.printed());
+        assertFalse(observed.hasUncaught());
+    }
+
     @Test
     void aSlowSnapshotTimesOut() throws Exception {
-        assertEquals("a gets TimeoutException at 20", run("snapshot", "", "0s slow-service n1 30s; 40s end").printed());
+        assertEquals("a gets TimeoutException at 22", run("snapshot", "", "1s slow-service n1 30s; 40s end").printed());
     }
 
     @Test
@@ -187,7 +214,8 @@ class ReplacementsTest {
             List<String> used = world.port().takeRemarks().stream()
                     .filter(remark -> remark.topic() == Remark.Topic.REPLACED).map(Remark::subject).toList();
             boolean stopped = world.port().marks().latest(world.node("n1"), Harm.ACTOR_FAILURE).exists();
-            return new Observed(printed, used, stopped);
+            boolean hasUncaught = recorder.record().steps().stream().anyMatch(step -> step.output().uncaught() != null);
+            return new Observed(printed, used, stopped, hasUncaught);
         }
     }
 }

@@ -57,7 +57,9 @@ public final class Replaced {
             case "leased singleton" -> leasedSingleton(NO_RETRIES);
             case "real leased singleton" -> leasedSingleton(REAL_LEASE);
             case "journal" -> Scenario.processes(1, Replaced::writeEvents).config(CONFIG);
-            case "snapshot" -> Scenario.processes(1, () -> tell(ActorSystem.create(), "a", "snapshot")).config(CONFIG);
+            case "recovery" -> Scenario.processes(1, Replaced::recoverTwice).config(CONFIG);
+            case "late write" -> Scenario.processes(1, Replaced::writeAfterATimeout).config(CONFIG);
+            case "snapshot" -> Scenario.processes(1, Replaced::saveSnapshot).config(CONFIG);
             case "timer" -> Scenario.processes(1, () -> {
                 ActorSystem system = ActorSystem.create();
                 system.scheduler().scheduleOnce(Duration.ofSeconds(2),
@@ -128,6 +130,35 @@ public final class Replaced {
         tell(system, "a", "add");
     }
 
+    private static void recoverTwice() throws InterruptedException {
+        ActorSystem system = ActorSystem.create();
+        tell(system, "a", "add");
+        Thread.sleep(2_200);
+        tell(system, "a", "read");
+        Thread.sleep(20_000);
+        tell(system, "a", "read");
+    }
+
+    /** Writes in second 2, recovers in second 14, writes in second 20, and recovers again in second 40. */
+    private static void writeAfterATimeout() throws InterruptedException {
+        ActorSystem system = ActorSystem.create();
+        ActorRef first = tell(system, "a", "add");
+        Thread.sleep(2_200);
+        first.tell("add", ActorRef.noSender());
+        Thread.sleep(12_000);
+        ActorRef second = tell(system, "a", "read");
+        Thread.sleep(6_000);
+        second.tell("add", ActorRef.noSender());
+        Thread.sleep(20_000);
+        tell(system, "a", "read");
+    }
+
+    private static void saveSnapshot() throws InterruptedException {
+        ActorRef counter = ActorSystem.create().actorOf(Props.create(Counter.class, () -> new Counter("a")));
+        Thread.sleep(2_200);
+        counter.tell("snapshot", ActorRef.noSender());
+    }
+
     private static ActorRef tell(ActorSystem system, String id, String command) {
         ActorRef counter = system.actorOf(Props.create(Counter.class, () -> new Counter(id)));
         counter.tell(command, ActorRef.noSender());
@@ -155,6 +186,7 @@ public final class Replaced {
         public Receive createReceive() {
             return receiveBuilder()
                     .matchEquals("add", add -> persist(1, event -> say(id + " stores " + lastSequenceNr())))
+                    .matchEquals("read", read -> say(id + " has " + lastSequenceNr()))
                     .matchEquals("snapshot", snapshot -> saveSnapshot(1))
                     .match(SaveSnapshotFailure.class, failure -> report(failure.cause()))
                     .build();
