@@ -6,8 +6,6 @@ import dev.heddle.api.PropertySpec.Eventually;
 import dev.heddle.api.PropertySpec.Sometimes;
 import dev.heddle.api.PropertySpec.Within;
 import dev.heddle.api.ScenarioSpec.CommandSpec;
-import dev.heddle.harness.world.LossLimit;
-import dev.heddle.harness.world.NodeLoss;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -207,8 +205,8 @@ public abstract sealed class ScenarioBuilder<S extends Scenario> implements Scen
         if (recovery.isZero()) {
             throw new IllegalArgumentException("atMost needs some time in which the system recovers, was 0");
         }
-        spec.lossLimits.add(
-                new LossLimit(NodeLoss.valueOf(loss.name()), nodes, ScenarioSpec.deadline("recovery", recovery)));
+        spec.lossLimits.add(new ScenarioSpec.LimitSpec(nodes, Objects.requireNonNull(loss, "loss"),
+                ScenarioSpec.deadline("recovery", recovery)));
         return self();
     }
 

@@ -1,6 +1,5 @@
 package dev.heddle.api;
 
-import dev.heddle.harness.world.LossLimit;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +46,7 @@ public final class ScenarioSpec {
     /** The HTTP statuses that count as a success, by request. */
     public final Map<String, Integer> statuses = new TreeMap<>();
     public final Set<Fault> faults = EnumSet.noneOf(Fault.class);
-    public final List<LossLimit> lossLimits = new ArrayList<>();
+    public final List<LimitSpec> lossLimits = new ArrayList<>();
     public final Map<EventKind, Double> weights = new EnumMap<>(EventKind.class);
     /** The HOCON settings. Later entries override earlier ones. */
     public final List<String> configs = new ArrayList<>();
@@ -94,6 +93,10 @@ public final class ScenarioSpec {
      */
     @Experimental
     public record RequestFile(String name, @Nullable String environment) {}
+
+    /** The arguments of {@link Scenario#atMost}. */
+    @Experimental
+    public record LimitSpec(int nodes, Loss loss, Duration recovery) {}
 
     /** The arguments of {@link Scenario#load(int, Duration)}. */
     @Experimental

@@ -16,6 +16,7 @@ import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.world.LossLimit;
+import dev.heddle.harness.world.NodeLoss;
 import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -150,7 +151,9 @@ final class ScenarioTarget implements Target {
 
     @Override
     public List<LossLimit> lossLimits() {
-        return definition.spec.lossLimits;
+        return definition.spec.lossLimits.stream()
+                .map(limit -> new LossLimit(NodeLoss.valueOf(limit.loss().name()), limit.nodes(), limit.recovery()))
+                .toList();
     }
 
     @Override

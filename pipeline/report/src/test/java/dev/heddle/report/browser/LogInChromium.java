@@ -7,6 +7,7 @@ import dev.heddle.report.Courier;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.Explanation.Conclusion;
+import dev.heddle.report.explanation.LoadPlot;
 import dev.heddle.report.explanation.OperationTimeline;
 import dev.heddle.report.explanation.OperationTimeline.Bar;
 import dev.heddle.report.explanation.SystemLog;
@@ -17,6 +18,7 @@ import dev.heddle.report.page.ReportPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -35,6 +37,11 @@ class LogInChromium extends Browsing {
             List.of(new Bar("n1", 0.5, 4, "n1", false), new Bar("n2", 4, 8, "n2", false)),
             List.of(new Bar("faults", 3, 3, "n1 crashes", false)));
 
+    private static final LoadPlot PLOT = new LoadPlot(List.of(1.0, 2.0, 3.0, 4.0),
+            List.of(new LoadPlot.Series("requests", List.of(2.0, 3.0, 1.0, 2.0))), List.of(),
+            List.of(new LoadPlot.Series("median", Arrays.asList(4.0, 5.0, null, 900.0))),
+            new LoadPlot.Marks(List.of(new LoadPlot.Span("n1 crashes", 2, 3.5)), Optional.empty()), "");
+
     @TempDir
     private Path directory;
 
@@ -51,7 +58,7 @@ class LogInChromium extends Browsing {
     private Page opened() throws IOException {
         SystemLog log = new SystemLog(IntStream.range(0, LINES).mapToObj(LogInChromium::entry).toList(), List.of());
         Explanation explanation = new Explanation("lost", List.of(), List.of(), Conclusion.of("The end."))
-                .with(Optional.of(OPERATIONS), log);
+                .with(Optional.of(OPERATIONS), log).with(PLOT);
         SpaceTime diagram = Courier.of(1).followed(NetworkKind.FIFO, "boot n1");
         RecordedExecution execution = RecordedExecution.of("minimized", diagram, explanation, file -> List.of());
         String html = new ReportPage(List.of(execution), "replay it", null).html();
@@ -71,6 +78,16 @@ class LogInChromium extends Browsing {
         assertEquals(1, page.count(".log-line"));
         assertEquals(List.of("n1 crashes"), page.texts(".log-fault b"));
         assertReadable("log");
+    }
+
+    @Test
+    void theLatencyHasAGapWhileAFaultIsShaded() throws IOException {
+        Page page = opened();
+        page.click("#plot");
+        page.screenshot(SCREENSHOTS.resolve("workload-plot-1280.png"));
+        assertEquals(List.of("Per second", "Latency in ms"), page.texts("figure.plot b"));
+        assertEquals(2, page.count("polyline.queue-0"));
+        assertEquals(List.of("n1 crashes", "n1 crashes"), page.texts("rect.span title"));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.heddle.jvm.net;
 
 import dev.heddle.harness.world.error.UncontrolledBehavior;
-import dev.heddle.jvm.thread.ThreadView;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -75,7 +74,7 @@ class SocketState {
      * @throws Interrupted if the caller is a virtual thread, and is interrupted. Other threads ignore interrupts.
      */
     void awaitOrThrow(BooleanSupplier condition, int millis, String operation) throws IOException {
-        if (ThreadView.isVirtual(Thread.currentThread())) {
+        if (waiting.isCallerVirtual()) {
             if (!await(condition, millis)) {
                 throw Thread.currentThread().isInterrupted() ? interrupted() : timeout(operation, millis);
             }

@@ -16,6 +16,9 @@ public interface WaitQueue {
      */
     boolean await(BooleanSupplier condition, long nanos);
 
+    /** Returns true if the caller is a virtual thread or represents one, so that an interrupt closes its socket. */
+    boolean isCallerVirtual();
+
     /** Lets all waiting threads check their conditions again. */
     void signal();
 }

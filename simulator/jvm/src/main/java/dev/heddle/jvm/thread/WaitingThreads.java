@@ -34,6 +34,11 @@ public final class WaitingThreads implements WaitQueue {
     }
 
     @Override
+    public boolean isCallerVirtual() {
+        return ThreadView.isVirtual(Thread.currentThread());
+    }
+
+    @Override
     public void signal() {
         for (SimulatedThread thread : threads) {
             if (thread.state == SimulatedThread.State.PARKED && thread.process.isAlive()) {

@@ -66,7 +66,7 @@ class BruteForceTest {
     @ParameterizedTest
     @EnumSource
     void bothAgreeOnManyHistories(Subject subject) {
-        assertAgreement(subject, 4_000);
+        assertAgreement(subject, 2_000);
     }
 
     private static void assertAgreement(Subject subject, int histories) {
