@@ -81,6 +81,16 @@ public interface Placeholders {
 
     class InvoiceList implements Invoices {}
 
+    class Replica {
+        public static Replica start(int number) {
+            return new Replica();
+        }
+
+        public boolean isLeader() {
+            return false;
+        }
+    }
+
     interface Billing {
         static void start(Invoices invoices) {}
     }
