@@ -61,7 +61,7 @@ class WorkerThreadTest {
             ForkJoinPool.commonPool().execute(() -> {
                 boolean isWorker = Thread.currentThread() instanceof ForkJoinWorkerThread worker
                         && worker.getPool() == ForkJoinPool.commonPool();
-                // Nobody joins this task, so another thread has to find it.
+                // The task is forked and never joined, so it runs only if a worker takes it from the queue.
                 ForkJoinTask<?> _ = ForkJoinTask.adapt(() -> forked.complete(isWorker)).fork();
             });
             note(forked.join());
